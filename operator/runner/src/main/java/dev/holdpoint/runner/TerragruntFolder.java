@@ -1,6 +1,8 @@
 package dev.holdpoint.runner;
 
 import dev.holdpoint.core.change.RepoPath;
+import dev.holdpoint.core.scan.hcl.HclReader;
+import dev.holdpoint.core.scan.hcl.HclReading;
 import dev.holdpoint.core.scan.terragrunt.TerragruntUnit;
 import dev.holdpoint.core.scan.terragrunt.UnitManifest;
 import dev.holdpoint.ports.run.RunPaths;
@@ -52,6 +54,9 @@ final class TerragruntFolder {
             Files.createDirectories(target.getParent());
             Files.copy(paths.tree().resolve(file), target, StandardCopyOption.COPY_ATTRIBUTES);
         }
+        for (String file : unit.rendering().code()) {
+            withoutRole(root().resolve(file));
+        }
         for (String folder : unit.rendering().folders()) {
             Files.createDirectories(root().resolve(folder));
         }
@@ -66,6 +71,19 @@ final class TerragruntFolder {
         Files.setPosixFilePermissions(git, PosixFilePermissions.fromString("r-xr-xr-x"));
         for (String name : unit.rendering().unfound()) {
             requireAbsentAbove(name);
+        }
+    }
+
+    /** The run's own role takes the place of {@code iam_role}, which Terragrunt would assume as soon as it parses the file. */
+    private static void withoutRole(Path file) throws IOException {
+        String text = Files.readString(file).replaceFirst("^\\x{FEFF}", "");
+        if (text.contains("iam_role") && HclReader.read(text) instanceof HclReading.Read(var body)) {
+            String[] lines = text.split("\n", -1);
+            body.attribute("iam_role")
+                    .map(role -> role.line() - 1)
+                    .ifPresent(at -> lines[at] = lines[at].replaceFirst("\\biam_role\\s*=", "$0 true ? \"\" :"));
+            Files.delete(file);
+            Files.writeString(file, String.join("\n", lines));
         }
     }
 

@@ -7,6 +7,8 @@ import dev.holdpoint.core.scan.eval.UnitValue;
 import dev.holdpoint.core.scan.terragrunt.UnitManifest;
 import dev.holdpoint.ports.run.Engine;
 import dev.holdpoint.ports.run.RunPaths;
+import dev.holdpoint.review.scan.AwsRoleOverride;
+import dev.holdpoint.review.scan.AwsRoles;
 import dev.holdpoint.review.scan.TerragruntFailure;
 import dev.holdpoint.review.scan.TerragruntRendering;
 import dev.holdpoint.review.scan.TerragruntStacks;
@@ -80,6 +82,7 @@ final class TerragruntRun {
             return options;
         }
         Set<String> settable = settable();
+        requireAccountOfRole(unit.get());
         TerragruntRendering rendering = rendering(unit.get());
         for (UnitManifest.Generate file : unit.get().generate()) {
             Optional<String> scanned =
@@ -90,6 +93,12 @@ final class TerragruntRun {
             if (file.computed()) {
                 write(file, contents.getBytes(StandardCharsets.UTF_8));
             }
+        }
+        Optional<byte[]> roles = AwsRoleOverride.ofGenerated(
+                engineFiles(),
+                computed().stream().map(UnitManifest.Generate::name).toList());
+        if (roles.isPresent()) {
+            Files.write(folder.resolve(AwsRoleOverride.GENERATED), roles.get());
         }
         Map<String, String> variables = rendering.variables(unit.get().inputs(), settable);
         for (Map.Entry<String, String> one : variables.entrySet()) {
@@ -121,6 +130,7 @@ final class TerragruntRun {
 
     /** After a plan: only the stored copies of the generated files go with it. */
     void removeGenerated() throws IOException {
+        Files.deleteIfExists(folder.resolve(AwsRoleOverride.GENERATED));
         for (UnitManifest.Generate file : computed()) {
             Files.deleteIfExists(folder.resolve(file.name()));
         }
@@ -159,16 +169,36 @@ final class TerragruntRun {
         return Stream.concat(inputs.stream(), stack.stream()).toList();
     }
 
-    private Set<String> settable() throws IOException {
-        List<TreeEntry> entries = new ArrayList<>();
+    /** In another account, the plan would find nothing and create everything again. */
+    private void requireAccountOfRole(UnitManifest manifest) throws TerragruntFailure {
+        Optional<String> own = Optional.ofNullable(environment.get("AWS_ROLE_ARN"))
+                .filter(AwsRoles::isArn)
+                .map(AwsRoles::account);
+        Optional<String> role = manifest.rendering().role();
+        if (role.isPresent() && !role.map(AwsRoles::account).equals(own)) {
+            throw new TerragruntFailure(
+                    "The stack has no role in the account of the iam_role " + role.get(),
+                    "The stack's own roles take the place of iam_role, and its plan role is "
+                            + own.map(it -> "in account " + it).orElse("not set")
+                            + ". Correct the unit, or ask a platform engineer to set AWS_ROLE_ARN in the stack's `cloud`.");
+        }
+    }
+
+    /** The files in the unit's folder that an engine may load, by name. */
+    private Map<String, byte[]> engineFiles() throws IOException {
+        Map<String, byte[]> all = new TreeMap<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(
                 folder, it -> ENGINE_FILE.matcher(it.toString()).matches())) {
             for (Path file : files) {
-                read(file)
-                        .ifPresent(content ->
-                                entries.add(new TreeEntry(file.getFileName().toString(), TreeEntry.REGULAR, content)));
+                read(file).ifPresent(content -> all.put(file.getFileName().toString(), content));
             }
         }
+        return all;
+    }
+
+    private Set<String> settable() throws IOException {
+        List<TreeEntry> entries = new ArrayList<>();
+        engineFiles().forEach((name, content) -> entries.add(new TreeEntry(name, TreeEntry.REGULAR, content)));
         return switch (Tree.read(entries)) {
             case Tree.Reading.Sound(var module) ->
                 TerragruntStacks.settable(module, unit.orElseThrow().openTofu());

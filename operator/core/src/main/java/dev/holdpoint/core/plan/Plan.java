@@ -82,7 +82,7 @@ public record Plan(
                 configured,
                 variables,
                 words,
-                new Surroundings(Map.of(), Map.of(), Map.of()));
+                new Surroundings(Map.of(), Map.of(), Map.of(), Map.of(), Map.of()));
     }
 
     /**
@@ -91,9 +91,38 @@ public record Plan(
      * @param priorValues of resources and data sources, by their address after moves. Each access parses a value again
      * @param providers the expressions of each provider configuration, by its key
      * @param expressions those of each resource, by its address in the configuration, without the arguments that refer only to null variables
+     * @param providerKeys the provider configuration of each resource, by its address in the configuration
+     * @param accounts the AWS account of each provider configuration, by its key; an empty text if only a run can compute it. The
+     *     stack's settings supply these, if it has AWS profiles
      */
     public record Surroundings(
-            Map<String, Value> priorValues, Map<String, Value> providers, Map<String, Value> expressions) {}
+            Map<String, Value> priorValues,
+            Map<String, Value> providers,
+            Map<String, Value> expressions,
+            Map<String, String> providerKeys,
+            Map<String, String> accounts) {}
+
+    /** The same plan with {@link Surroundings#accounts}. */
+    public Plan in(Map<String, String> accounts) {
+        return new Plan(
+                engine,
+                health,
+                actions,
+                drift,
+                outputs,
+                prior,
+                programs,
+                failed,
+                configured,
+                variables,
+                words,
+                new Surroundings(
+                        surroundings.priorValues(),
+                        surroundings.providers(),
+                        surroundings.expressions(),
+                        surroundings.providerKeys(),
+                        accounts));
+    }
 
     /** The same plan with other changes. */
     public Plan with(List<PlannedAction> planned, List<PlannedAction> drifted, List<OutputChange> changed) {

@@ -49,6 +49,11 @@ public final class Constants {
             return module.body();
         }
 
+        /** As addresses begin in this module, such as {@code module.a.}; empty for the root module. */
+        String path() {
+            return module.path();
+        }
+
         public boolean isRoot() {
             return module.caller().isEmpty();
         }

@@ -23,13 +23,16 @@ final class OverrideFiles implements ScanRule {
                     && !(all.policy().capabilities().enabled()
                             && !stem.startsWith("holdpoint")
                             && setsOnlyVersions(path, all))) {
+                boolean generated = stem.startsWith("holdpoint_") && !stem.equals(BackendOverride.STEM);
                 notes.refuse(
                         "scan-override-file",
                         Place.of(path),
                         stem.equals(BackendOverride.STEM)
                                 ? "this name belongs to the operator's own backend override."
-                                : "an override file changes what other files say without their showing it.",
-                        "Edit the file that it overrides.");
+                                : generated
+                                        ? "this name belongs to a file that Holdpoint generates."
+                                        : "an override file changes what other files say without their showing it.",
+                        generated ? "Remove it from Git." : "Edit the file that it overrides.");
             }
         }
     }

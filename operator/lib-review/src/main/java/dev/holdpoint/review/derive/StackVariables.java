@@ -8,6 +8,7 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.run.RunInputs;
 import dev.holdpoint.ports.run.SecretValues;
+import dev.holdpoint.review.scan.AwsRoleOverride;
 import dev.holdpoint.review.scan.ConfigurationParser;
 import dev.holdpoint.review.scan.RemoteStateOverride;
 import java.nio.charset.StandardCharsets;
@@ -29,10 +30,11 @@ public final class StackVariables {
         return new RunInputs(varFiles(stack), variables, secrets);
     }
 
-    /** The files that the engine works on: those in Git, with the workspace's name, the upstreams and the marks of secrets filled in. */
+    /** The files that the engine works on: those in Git, with the workspace's name, the upstreams, the AWS roles and the marks of secrets filled in. */
     public static Tree tree(Tree git, StackSpec stack) {
         Tree tree = inWorkspace(git, stack);
         List<TreeEntry> entries = new ArrayList<>(RemoteStateOverride.files(tree, stack));
+        entries.addAll(AwsRoleOverride.files(tree, stack));
         ConfigurationParser.secretOverride(tree, stack).ifPresent(entries::add);
         TfeOutputs tfeOutputs = new TfeOutputs(stack);
         if (entries.isEmpty() && !tfeOutputs.areServed()) {
@@ -41,7 +43,7 @@ public final class StackVariables {
         tree.files().forEach((path, content) -> entries.add(new TreeEntry(path.text(), TreeEntry.REGULAR, content)));
         entries.replaceAll(file ->
                 new TreeEntry(file.rawPath(), TreeEntry.REGULAR, tfeOutputs.in(file.rawPath(), file.content())));
-        return read(entries, "the upstreams and the marks of secret variables are");
+        return read(entries, "the upstreams, the AWS roles and the marks of secret variables are");
     }
 
     private static Tree inWorkspace(Tree git, StackSpec stack) {

@@ -65,7 +65,9 @@ public record VerdictFacts(
     public record Judged(CheckInput seen, Verdict raw, CheckInput shown) {}
 
     public Judged judge(EffectivePolicy terms, List<PolicySpec> policies, CustomRules custom) {
-        CheckInput seen = CheckInput.of(plan, terms, this::appliedFiles)
+        Plan placed = sources.map(it -> ProviderAccounts.add(plan, it.tree(), it.stack()))
+                .orElse(plan);
+        CheckInput seen = CheckInput.of(placed, terms, this::appliedFiles)
                 .with(background)
                 .on(state, Optional.empty())
                 .declaring(intent);

@@ -35,6 +35,7 @@ final class ConfigurationJson {
     private final List<Program> programs = new ArrayList<>();
     private final Map<String, Map<String, Set<String>>> configured = new HashMap<>();
     private final Map<String, Value> providers = new HashMap<>();
+    private final Map<String, String> providerKeys = new HashMap<>();
     private final NullVariables nulls = new NullVariables();
 
     /** @param secrets where sensitive strings are noted */
@@ -58,6 +59,10 @@ final class ConfigurationJson {
 
     Map<String, Value> providers() {
         return providers;
+    }
+
+    Map<String, String> providerKeys() {
+        return providerKeys;
     }
 
     /** See {@link NullVariables#expressions}. */
@@ -161,6 +166,7 @@ final class ConfigurationJson {
         }
         words(fields.getOrDefault("for_each_expression", Value.nothing()));
         String address = path + text(fields, "address");
+        providerKeys.put(address, text(fields, "provider_config_key"));
         if (fields.get("expressions") instanceof Value.Fields(var set)) {
             Map<String, Set<String>> attributes = new HashMap<>();
             set.forEach((name, expression) -> attributes.put(name, references(expression)));

@@ -9,6 +9,7 @@ import dev.holdpoint.ports.run.Engine;
 import dev.holdpoint.ports.run.EngineReport;
 import dev.holdpoint.ports.run.RunApi.Diagnostic;
 import dev.holdpoint.review.redaction.Redactor;
+import dev.holdpoint.review.scan.AwsRoles;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
@@ -41,6 +42,9 @@ final class Diagnostics {
     /** Summaries of failed conditions, whose detail starts with the configuration's own {@code error_message}. */
     private static final Pattern CONDITION =
             Pattern.compile(".*(condition|assertion) failed|Invalid value for variable");
+
+    /** The AWS SDK's words for a profile that the run's config file lacks. */
+    private static final Pattern UNLISTED_PROFILE = Pattern.compile("failed to get shared config profile, (\\S+)");
 
     private final Map<String, byte[]> files;
     private final String stackPath;
@@ -83,12 +87,31 @@ final class Diagnostics {
     }
 
     Diagnostic redact(Raw raw) {
+        Matcher unlisted = UNLISTED_PROFILE.matcher(raw.summary() + "\n" + raw.detail());
+        if (unlisted.find()) {
+            return unlisted(raw, unlisted.group(1));
+        }
         return new Diagnostic(
                 raw.severity(),
                 EngineText.summary(mask.apply(raw.summary())),
                 file(raw.file()),
                 raw.line(),
                 detail(raw));
+    }
+
+    /** A long name with a digit looks like a key, so it is shown only if a file of the repository has it. */
+    private Diagnostic unlisted(Raw raw, String profile) {
+        String name = mask.apply(profile);
+        boolean role = AwsRoles.isArn(name);
+        String shown = role && isWritten(name.substring(name.lastIndexOf('/') + 1)) ? name : EngineText.summary(name);
+        boolean generated = raw.file().endsWith("_override.tf");
+        return new Diagnostic(
+                raw.severity(),
+                "The stack does not list the AWS " + (role ? "role " : "profile ") + shown,
+                generated ? "" : file(raw.file()),
+                generated ? 0 : raw.line(),
+                "Runs sign in only as the stack's own roles. Use one that the stack lists, or ask a platform engineer to add this name to"
+                        + " cloud.awsProfiles with a plan role and an apply role (docs/install/cloud-sign-in.md).");
     }
 
     private String file(String relative) {

@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -88,7 +89,11 @@ public final class PlanJson {
                 variables.values(),
                 new Plan.Words(secrets, configuration.literals()),
                 new Plan.Surroundings(
-                        prior.priorValues(), configuration.providers(), configuration.expressions(variables.values())));
+                        prior.priorValues(),
+                        configuration.providers(),
+                        configuration.expressions(variables.values()),
+                        configuration.providerKeys(),
+                        Map.of()));
     }
 
     private void document(JsonParser json) throws IOException {

@@ -86,7 +86,7 @@ public record DataSourceText(String name, int line, Map<String, String> argument
     }
 
     /** The objects at a path of keys. The JSON syntax allows a list of objects at each step. */
-    private static List<JsonValue.Members> objects(JsonValue value, String... keys) {
+    static List<JsonValue.Members> objects(JsonValue value, String... keys) {
         if (value instanceof JsonValue.Items items) {
             return items.all().stream()
                     .flatMap(item -> objects(item, keys).stream())
@@ -100,7 +100,7 @@ public record DataSourceText(String name, int line, Map<String, String> argument
                 : objects(members.all().get(keys[0]), Arrays.copyOfRange(keys, 1, keys.length));
     }
 
-    private static Map<String, String> members(JsonValue.Members object) throws Unreadable {
+    static Map<String, String> members(JsonValue.Members object) throws Unreadable {
         Map<String, String> members = new LinkedHashMap<>();
         for (Map.Entry<String, JsonValue> member : object.all().entrySet()) {
             members.put(member.getKey(), expression(member.getValue()));

@@ -2,7 +2,6 @@ package dev.holdpoint.review.scan;
 
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.UpstreamSpec;
-import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.scan.RemoteStateAddress;
@@ -13,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -27,7 +25,7 @@ public final class RemoteStateOverride {
     /** The scan refuses a file of this name in Git. */
     public static final String FILE = "holdpoint_upstreams_override.tf";
 
-    private static final String TYPE = "terraform_remote_state";
+    static final String TYPE = "terraform_remote_state";
 
     private RemoteStateOverride() {}
 
@@ -37,21 +35,14 @@ public final class RemoteStateOverride {
         if (upstreams.isEmpty()) {
             return List.of();
         }
-        Map<String, Set<String>> folders = new TreeMap<>();
-        StaticScan.source(tree, stack)
-                .files()
-                .modules()
-                .values()
-                .forEach(module -> folders.put(
-                        module.folder().isEmpty() ? "" : module.folder() + "/",
-                        module.files().keySet()));
         List<TreeEntry> files = new ArrayList<>();
         int room = Tree.MAX_FILE;
-        for (Map.Entry<String, Set<String>> module : folders.entrySet()) {
+        for (Map.Entry<String, SortedMap<String, byte[]>> module :
+                StaticScan.moduleFiles(tree, stack).entrySet()) {
             String folder = module.getKey();
             StringBuilder text = new StringBuilder();
-            for (String name : module.getValue()) {
-                byte[] content = tree.files().getOrDefault(new RepoPath(folder + name), new byte[0]);
+            for (String name : module.getValue().keySet()) {
+                byte[] content = module.getValue().get(name);
                 for (DataSourceText source : DataSourceText.in(name, content, TYPE)) {
                     text.append(block(source, upstreams, stack));
                     if (text.length() > room) {
@@ -91,13 +82,15 @@ public final class RemoteStateOverride {
         String given = "{\nbackend = " + source.argument("backend") + "\nconfig = " + source.argument("config")
                 + "\nworkspace = coalesce(" + source.argument("workspace") + ", \"default\")\nroot = abspath(\""
                 + toRoot(stack) + "\")\n}";
+        // The engine reads this file after the one for roles, and replaces whole arguments.
+        String config = AwsRoles.areListed(stack) ? AwsRoleOverride.config(source) : source.argument("config");
         String table = table(upstreams);
         String file =
                 "[for r in [" + given + "] : lookup(" + table + ", " + RemoteStateAddress.EXPRESSION + ", \"\")][0]";
         String choice = "][" + file + " == \"\" ? 0 : 1]\n";
         return "data \"" + TYPE + "\" " + DataSourceText.quoted(source.name()) + " {\n"
                 + "backend = [" + source.argument("backend") + ", \"local\"" + choice
-                + "config = [" + source.argument("config") + ", { path = pathexpand(\"~/${" + file + "}\") }" + choice
+                + "config = [" + config + ", { path = pathexpand(\"~/${" + file + "}\") }" + choice
                 + "workspace = [" + source.argument("workspace") + ", null" + choice
                 + "}\n";
     }

@@ -6,6 +6,7 @@ import dev.holdpoint.api.ModuleSpec;
 import dev.holdpoint.api.ProviderSpec;
 import dev.holdpoint.api.StackSecrets;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.scan.BackendArguments;
@@ -42,6 +43,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -336,5 +338,20 @@ public final class StaticScan {
                 && engine.name == EngineName.OpenTofu
                 && engine.version != null
                 && VersionRange.compare(engine.version, "1.8.0") < 0;
+    }
+
+    /** The configuration files that an engine loads, by name, for each module's folder. A folder ends with a slash, or is empty. */
+    static SortedMap<String, SortedMap<String, byte[]>> moduleFiles(Tree tree, StackSpec stack) {
+        SortedMap<String, SortedMap<String, byte[]>> folders = new TreeMap<>();
+        source(tree, stack).files().modules().values().forEach(module -> {
+            String folder = module.folder().isEmpty() ? "" : module.folder() + "/";
+            SortedMap<String, byte[]> files = new TreeMap<>();
+            module.files()
+                    .keySet()
+                    .forEach(name ->
+                            files.put(name, tree.files().getOrDefault(new RepoPath(folder + name), new byte[0])));
+            folders.put(folder, files);
+        });
+        return folders;
     }
 }

@@ -23,7 +23,8 @@ final class ResourceHeader {
                 action.previousAddress().map(old -> address(old, redactor)).orElse("");
         boolean onlyMoves = action.effect() == Effect.MOVE;
         return "  # " + (onlyMoves ? previous + " has moved to " + address : address + " " + what(one, model)) + "\n"
-                + remark(TemplateText.remark(one, redactor)) + remark(reason(action.reason(), redactor))
+                + remark(AccountRemark.of(action, model)) + remark(TemplateText.remark(one, redactor))
+                + remark(reason(action.reason(), redactor))
                 + remark(
                         staying.isEmpty()
                                 ? ""

@@ -97,7 +97,7 @@ class TerragruntTreeTest {
             locals { x = local.x }                                         | in a circle
             locals { x = read_terragrunt_config("../../root.hcl")          | does not understand
             include "more" { path = "x.hcl" }                              | only a unit's own file
-            iam_role = "arn:aws:iam::1:role/admin"                         | "iam_role" is not supported
+            iam_role = "arn:aws:iam::1:role/admin"                         | the iam_role is computed, or is not the ARN
             engine { source = "./mine" }                                   | "engine" is not supported
             dependency "db" { config_path = "../db" }                      | which the stack does not list
             dependency "up" { config_path = ".." }                         | contains this unit

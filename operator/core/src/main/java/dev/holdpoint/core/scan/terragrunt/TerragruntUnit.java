@@ -69,6 +69,7 @@ public final class TerragruntUnit {
     private final Map<String, UnitValue> known = new TreeMap<>();
     private Optional<String> otherInputs = Optional.empty();
     private Optional<String> source = Optional.empty();
+    private Optional<String> role = Optional.empty();
     private Optional<String> backend = Optional.empty();
     private UnitValue backendConfig = UnitValue.Special.MISSING;
     private List<UnitManifest.Hook> hooks = List.of();
@@ -152,6 +153,7 @@ public final class TerragruntUnit {
         UnitBlocks blocks = new UnitBlocks(reader, merged);
         reader.parsed.forEach(blocks::check);
         source = blocks.source();
+        role = blocks.role();
         backend = blocks.backend();
         backendConfig = blocks.remoteState().map(state -> state.get("config")).orElse(backendConfig);
         hooks = blocks.hooks();
@@ -293,6 +295,11 @@ public final class TerragruntUnit {
         return backend;
     }
 
+    /** The ARN in {@code iam_role}. */
+    public Optional<String> role() {
+        return role;
+    }
+
     /** The {@code config} of {@code remote_state}. */
     public UnitValue backendConfig() {
         return backendConfig;
@@ -365,7 +372,8 @@ public final class TerragruntUnit {
                 reader.parsed.stream().map(UnitFile::path).distinct().toList(),
                 reader.effects.stream().anyMatch(it -> it.reach() == UnitEffect.Reach.FILES),
                 List.copyOf(reader.unset),
-                reader.signed);
+                reader.signed,
+                role);
     }
 
     public List<UnitManifest.Hook> hooks() {

@@ -39,9 +39,14 @@ final class UnitBlocks {
             "terraform_version_constraint",
             "terragrunt_version_constraint",
             "prevent_destroy",
-            "terraform_binary");
+            "terraform_binary",
+            "iam_role",
+            "iam_assume_role_duration",
+            "iam_assume_role_session_name",
+            "iam_web_identity_token");
     private static final Pattern HARMLESS = Pattern.compile(
             "--?(lock-timeout|lock|parallelism|input|no-color|compact-warnings|upgrade|reconfigure|auto-approve)(=.*)?");
+    private static final Pattern ROLE = Pattern.compile("arn:aws[a-z-]*:iam::[0-9]{12}:role/[\\w+=,.@/-]{1,400}");
     private static final Pattern REFERENCE = Pattern.compile("\\b(var|local|data|module)\\.");
     private static final String LITERALS =
             "Write it with literals, locals and Terragrunt's path functions. For get_env, set the variable in the stack's `terragrunt.env`.";
@@ -79,9 +84,7 @@ final class UnitBlocks {
                 file.unsupported(
                         one.line(),
                         "the argument " + UnitReader.quoted(one.name()) + " is not supported.",
-                        one.name().startsWith("iam_")
-                                ? "Name the role in the stack's `cloud`, or in the provider's assume_role."
-                                : "Remove it for this unit.");
+                        "Remove it for this unit.");
             }
         }
     }
@@ -142,6 +145,22 @@ final class UnitBlocks {
                 last.flatMap(it -> it.arguments().get("source").string());
         last.filter(it -> source.isEmpty()).ifPresent(it -> unsupported(it, "has a computed `source`.", LITERALS));
         return source;
+    }
+
+    /** The {@code iam_role}. A run checks its account before any code runs, so the scan must know it. */
+    Optional<String> role() {
+        Optional<UnitFile> last = merged.reversed().stream()
+                .filter(file -> !file.argument("iam_role").isAbsent()
+                        && !file.argument("iam_role").equals(UnitValue.of("")))
+                .findFirst();
+        Optional<String> role =
+                last.flatMap(file -> file.argument("iam_role").string()).filter(ROLE.asMatchPredicate());
+        last.filter(any -> role.isEmpty())
+                .ifPresent(file -> file.unsupported(
+                        file.body().attribute("iam_role").orElseThrow().line(),
+                        "the iam_role is computed, or is not the ARN of a role.",
+                        LITERALS));
+        return role;
     }
 
     Optional<String> backend() {

@@ -73,6 +73,7 @@ public record UnitManifest(
      * @param wholeTree whether it may read other files too, as a program may
      * @param unset the environment variables for which the scan used the default of {@code get_env}
      * @param environment the plain variables that the stack sets
+     * @param role the ARN in {@code iam_role}
      */
     public record Rendering(
             List<String> files,
@@ -81,7 +82,8 @@ public record UnitManifest(
             List<String> code,
             boolean wholeTree,
             List<String> unset,
-            Map<String, String> environment) {}
+            Map<String, String> environment,
+            Optional<String> role) {}
 
     /**
      * @param computed whether the plan run writes the file
@@ -123,6 +125,7 @@ public record UnitManifest(
         if (!rendering.environment().isEmpty()) {
             all.put("environment", object(rendering.environment()));
         }
+        rendering.role().ifPresent(role -> all.put("role", UnitValue.of(role)));
         all.put("generate", rows(generate, it -> row(it.label(), it.name(), it.computed(), it.refers())));
         all.put("hooks", rows(hooks, it -> row(it.label(), it.when(), it.folder(), it.execute())));
         all.put("uses", rows(uses, it -> row(it.rule(), it.what(), it.file(), it.line(), it.digest(), it.files())));
@@ -170,7 +173,8 @@ public record UnitManifest(
                                     rendering.texts(3),
                                     rendering.flag(4),
                                     all.get("unset").strings().orElse(List.of()),
-                                    texts(all.get("environment"))),
+                                    texts(all.get("environment")),
+                                    all.get("role").string()),
                             each(
                                     all.get("generate"),
                                     it -> new Generate(it.text(0), it.text(1), it.flag(2), it.flag(3))),

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Works out the AWS account and region of a resource that has no ARN yet. */
-final class ProviderPlaces {
+public final class ProviderPlaces {
     /** The resources of one provider configuration are in one account, so a few of them are enough. */
     private static final int SAMPLE = 50;
 
@@ -29,15 +29,24 @@ final class ProviderPlaces {
         seen.plan()
                 .provider(Address.configured(action.address()))
                 .filter(any -> action.type().startsWith("aws"))
-                .map(key -> seen.made()
-                        .once(ProviderPlaces.class, ProviderPlaces::new)
-                        .byProvider
-                        .computeIfAbsent(key, any -> place(seen, key)))
+                .map(key -> remembered(seen, key))
                 .ifPresent(place -> place.forEach(scope::putIfAbsent));
         if (values.bare().at(CloudResource.REGION).getFirst() instanceof Value.Unknown) {
             scope.remove(CloudResource.REGION);
         }
         return scope;
+    }
+
+    /** The account that the ARNs of a provider configuration's resources agree on. */
+    public static Optional<String> account(CheckInput seen, String key) {
+        return Optional.ofNullable(remembered(seen, key).get(CloudResource.ACCOUNT));
+    }
+
+    private static Map<String, String> remembered(CheckInput seen, String key) {
+        return seen.made()
+                .once(ProviderPlaces.class, ProviderPlaces::new)
+                .byProvider
+                .computeIfAbsent(key, any -> place(seen, key));
     }
 
     private static Map<String, String> place(CheckInput seen, String key) {
@@ -51,6 +60,9 @@ final class ProviderPlaces {
                         text(plan.surroundings().priorValues().getOrDefault(address, Value.nothing()), "arn")
                                 .stream()));
         text(provider, "region.constant_value").ifPresent(region -> place.put(CloudResource.REGION, region));
+        Optional.ofNullable(plan.surroundings().accounts().get(key))
+                .filter(account -> !account.isEmpty())
+                .ifPresent(account -> place.putIfAbsent(CloudResource.ACCOUNT, account));
         boolean ownRole = Stream.of("assume_role", "assume_role_with_web_identity", "access_key")
                 .allMatch(name -> provider.at(name).getFirst().isEmpty());
         common(
