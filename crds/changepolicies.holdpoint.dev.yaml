@@ -501,6 +501,10 @@ spec:
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
+                  stateObject:
+                    description: "The state object of spec.backend at the time of the check, as s3://BUCKET/KEY."
+                    maxLength: 2048
+                    type: string
                   version:
                     description: The version of the stack that was checked.
                     type: integer

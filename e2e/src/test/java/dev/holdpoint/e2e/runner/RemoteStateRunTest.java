@@ -225,6 +225,7 @@ class RemoteStateRunTest {
                 s3 b/k                          | s3      | default | bucket=b key=k
                 s3 b/env:/prod/k                | s3      | prod    | bucket=b key=k
                 s3 b/spaces/prod/k              | s3      | prod    | bucket=b key=k workspace_key_prefix=spaces
+                s3 b/prod/k                     | s3      | prod    | bucket=b key=k workspace_key_prefix=
                 gcs b                           | gcs     | default | bucket=b
                 gcs b/live/net                  | gcs     | default | bucket=b prefix=/live/net/
                 gcs b/net/prod.tfstate          | gcs     | prod    | bucket=b prefix=net
@@ -250,7 +251,7 @@ class RemoteStateRunTest {
                     .isEqualTo(cells[0]);
             expected.add(cells[0]);
             String config =
-                    cells[3].replaceAll("=(\\S+)", "=\"$1\",").replaceAll("workspaces\\.(\\S+)", "workspaces={$1},");
+                    cells[3].replaceAll("=(\\S*)", "=\"$1\",").replaceAll("workspaces\\.(\\S+)", "workspaces={$1},");
             cases.append("{backend=\"%s\", workspace=\"%s\", config={%s}, root=abspath(\".\")},"
                     .formatted(cells[1], cells[2], config));
         }

@@ -27,6 +27,12 @@ public final class BackendSpec {
             "PEM certificates of the CA that signed the endpoints. They replace the public authorities.")
     public String caBundle;
 
+    @Pattern(AwsProfile.ROLE)
+    @Size(max = 512)
+    @JsonPropertyDescription(
+            "ARN of a role that the attestor assumes for the bucket, the lock table and their keys, if they are in another AWS account. A bare dynamodb_table is a table of this role's account. Only the attestor may be able to assume it.")
+    public String role;
+
     @JsonPropertyDescription(
             "Accepts that plans may be able to read the state in the bucket, and so show its secrets to an agent. By default, write-back starts only after a check run was denied that read.")
     public Boolean acceptPlanAccess;

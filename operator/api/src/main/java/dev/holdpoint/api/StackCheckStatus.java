@@ -32,4 +32,8 @@ public final class StackCheckStatus {
 
     @JsonPropertyDescription("The version of the stack that was checked.")
     public Long version;
+
+    @Size(max = 2048)
+    @JsonPropertyDescription("The state object of spec.backend at the time of the check, as s3://BUCKET/KEY.")
+    public String stateObject;
 }

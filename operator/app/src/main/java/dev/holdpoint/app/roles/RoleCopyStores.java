@@ -22,6 +22,7 @@ import dev.holdpoint.ports.state.Cipher;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -31,6 +32,7 @@ final class RoleCopyStores implements CopyStores, BackendStores {
     private final Map<String, String> environment;
     private final Map<String, Opened> stores = new HashMap<>();
 
+    private final Map<List<?>, BucketLogin> sessions = new HashMap<>();
     private BucketLogin role;
 
     private record Opened(String settings, Optional<CredentialEntry.BucketKey> key, CopyStore store) {}
@@ -68,7 +70,18 @@ final class RoleCopyStores implements CopyStores, BackendStores {
     @Override
     public BackendStore open(ChangeRepository repository, S3Backend backend) {
         CredentialEntry entry = credentials.entry(repository);
-        return new S3BackendStore(backend, login(entry, entry.copiesKey()));
+        return new S3BackendStore(backend, login(entry, backend));
+    }
+
+    /** The session of a backend's role is kept, because the attestor opens each backend every minute. */
+    private synchronized BucketLogin login(CredentialEntry entry, S3Backend backend) {
+        Optional<CredentialEntry.BucketKey> key = entry.copiesKey();
+        BucketLogin own = login(entry, key);
+        return backend.role()
+                .map(arn -> sessions.computeIfAbsent(
+                        List.of(key, arn, backend.region(), backend.fips(), backend.stsEndpoint(), backend.caBundle()),
+                        any -> own.assuming(arn, Optional.empty(), backend)))
+                .orElse(own);
     }
 
     /** A role's login is shared, because it keeps its session until that expires. */

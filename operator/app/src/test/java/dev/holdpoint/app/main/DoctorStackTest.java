@@ -191,6 +191,23 @@ final class DoctorStackTest {
     }
 
     @Test
+    void a_released_check_of_the_object_under_a_wrong_prefix_does_not_count() throws Exception {
+        awaitWriteBack(spec -> {
+            spec.workspace = "blue";
+            spec.backend = Shop.backend(
+                    Map.of("bucket", "states", "key", "shop", "region", "eu-west-1", "workspace_key_prefix", ""));
+        });
+        podReports(StackCheck.ofBackend(StackCheck.passed("denied")));
+        checker.answerRequests();
+
+        InfrastructureStack checked = stack();
+        assertThat(checked.getStatus().check.stateObject).isEqualTo("s3://states/blue/shop");
+        assertThat(StackCheck.backendDenied(checked, 2)).contains(true);
+        checked.getStatus().check.stateObject = null;
+        assertThat(StackCheck.backendDenied(checked, 2)).isEmpty();
+    }
+
+    @Test
     void a_stack_whose_write_back_waits_is_checked_once_for_each_version() throws Exception {
         awaitWriteBack(spec -> {});
         podReports(StackCheck.ofBackend(StackCheck.passed("denied")));

@@ -4,6 +4,7 @@ import dev.holdpoint.api.CheckResult;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.SettingsStatus;
 import dev.holdpoint.api.StackCheckStatus;
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.controller.runs.UnstoredRuns;
 import dev.holdpoint.core.backend.BackendStatus;
 import dev.holdpoint.ports.CopyHealth;
@@ -91,7 +92,7 @@ public final class StackChecker implements Runnable {
             if ((request.isPresent() && StackCheck.answer(stack).isEmpty()) || holdsWriteBack(stack)) {
                 String name = stack.getMetadata().getName();
                 String answer = StackCheck.request(stack).orElse(UNREQUESTED);
-                write(name, answer, stack.getSpec().version, check(name));
+                write(name, answer, stack.getSpec(), check(name));
                 answered.put(uid, answer);
                 checkedVersions.put(uid, stack.getSpec().version);
             }
@@ -150,10 +151,11 @@ public final class StackChecker implements Runnable {
         }
     }
 
-    private void write(String name, String request, Long version, List<CheckResult> results) {
+    private void write(String name, String request, StackSpec checked, List<CheckResult> results) {
         StackCheckStatus check = new StackCheckStatus();
         check.request = request;
-        check.version = version;
+        check.version = checked.version;
+        check.stateObject = StackCheck.stateObject(checked).orElse(null);
         check.checkedAt =
                 ports.clock().instant().truncatedTo(ChronoUnit.SECONDS).toString();
         check.results = results.stream().limit(StackCheckStatus.MAX_RESULTS).toList();

@@ -24,13 +24,17 @@ public final class RemoteStateAddress {
      */
     public static final String EXPRESSION = """
             try({
-              s3 = try("s3 ${r.config.bucket}/${r.workspace == "default" ? "" : "${try(coalesce(r.config.workspace_key_prefix), "env:")}/${r.workspace}/"}${r.config.key}", "")
+              s3 = try("s3 ${r.config.bucket}/${r.workspace == "default" ? "" : trimprefix("${try("${r.config.workspace_key_prefix}/", "env:/")}${r.workspace}/", "/")}${r.config.key}", "")
               gcs = try(join("/", compact(["gcs ${r.config.bucket}", try(trim(r.config.prefix, "/"), ""), r.workspace == "default" ? "" : "${r.workspace}.tfstate"])), "")
               azurerm = try("azurerm ${r.config.storage_account_name}/${r.config.container_name}/${r.config.key}${r.workspace == "default" ? "" : "env:${r.workspace}"}", "")
               remote = try("remote ${try(coalesce(r.config.hostname), "app.terraform.io")}/${r.config.organization}/${try(coalesce(r.config.workspaces.name), coalesce(r.config.workspaces[0].name), "${try(r.config.workspaces.prefix, r.config.workspaces[0].prefix, "")}${r.workspace}")}", "")
               http = try("http ${r.config.address}", "")
               local = try("local ${trimprefix(abspath(r.workspace == "default" ? try(coalesce(r.config.path), "terraform.tfstate") : "${try(coalesce(r.config.workspace_dir), "terraform.tfstate.d")}/${r.workspace}/terraform.tfstate"), "${r.root}/")}", "")
             }[r.backend == "cloud" ? "remote" : r.backend], "")""";
+
+    /** The address that earlier releases wrote into signed upstreams: they took an empty {@code workspace_key_prefix} for the default. */
+    public static final String FORMER_EXPRESSION = """
+            try(r.backend == "s3" && r.config.workspace_key_prefix == "" ? "s3 ${r.config.bucket}/env:/${r.workspace}/${r.config.key}" : "", "")""";
 
     private final Map<String, String> settings;
     private final String workspace;
@@ -75,7 +79,9 @@ public final class RemoteStateAddress {
     }
 
     private Optional<String> s3() {
-        String folder = unlessDefault(setting("workspace_key_prefix").orElse("env:") + "/" + workspace + "/");
+        // Unlike other settings, an empty prefix is not the default.
+        String folder = unlessDefault(
+                (settings.getOrDefault("workspace_key_prefix", "env:") + "/" + workspace + "/").replaceFirst("^/", ""));
         return setting("bucket").flatMap(bucket -> setting("key").map(key -> "s3 " + bucket + "/" + folder + key));
     }
 

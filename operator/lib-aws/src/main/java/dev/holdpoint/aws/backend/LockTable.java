@@ -67,7 +67,9 @@ record LockTable(DynamoDbClient client, String name) {
     private <T> T request(String permission, Supplier<T> call) {
         return BucketCalls.request(
                 "the DynamoDB table " + name,
-                e -> BucketCalls.remedy(e, permission).orElse("check the backend's dynamodb_table and region"),
+                e -> BucketCalls.remedy(e, permission)
+                        .orElse(
+                                "check the backend's dynamodb_table and region. A table of another AWS account needs spec.backend.role"),
                 call);
     }
 }

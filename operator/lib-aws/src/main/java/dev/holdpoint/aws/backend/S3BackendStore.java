@@ -36,6 +36,7 @@ public final class S3BackendStore implements BackendStore {
             "s3:PutObject, s3:PutObjectAcl if the backend has an acl, and kms:GenerateDataKey if it has a KMS key";
     private static final String INFO = "Info";
     private static final String DIGEST = "Digest";
+    private static final int CONFLICT = 409;
     private static final int PRECONDITION_FAILED = 412;
 
     private final S3Backend backend;
@@ -207,7 +208,8 @@ public final class S3BackendStore implements BackendStore {
                 return true;
             } catch (S3Exception e) {
                 if (e.statusCode() == PRECONDITION_FAILED
-                        || List.of("NoSuchKey", "ConditionalRequestConflict").contains(code(e))) {
+                        || e.statusCode() == CONFLICT
+                        || code(e).equals("NoSuchKey")) {
                     return false;
                 }
                 throw e;

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -21,6 +22,10 @@ public final class BucketCalls {
     private static final int NOT_FOUND = 404;
     private static final Set<String> RETRIED =
             Set.of("RequestTimeout", "BadDigest", "IncompleteBody", "OperationAborted");
+
+    private static final Pattern KMS = Pattern.compile("\\bKMS|\\bkms:");
+    private static final Pattern KEY =
+            Pattern.compile("arn:aws[a-z-]{0,16}:kms:[a-z0-9-]{1,32}:[0-9]{12}:key/[A-Za-z0-9-]{1,64}");
 
     private BucketCalls() {}
 
@@ -47,6 +52,19 @@ public final class BucketCalls {
         }
         if (code(e).startsWith("KMS.")) {
             return Optional.of("check that the bucket's KMS key exists and is enabled");
+        }
+        if (e.awsErrorDetails() != null
+                && KMS.matcher(String.valueOf(e.awsErrorDetails().errorMessage()))
+                        .find()) {
+            return Optional.of((e instanceof DynamoDbException
+                            ? "allow kms:Decrypt on the table's KMS key"
+                            : "allow kms:Decrypt and kms:GenerateDataKey on the object's KMS key")
+                    + KEY.matcher(e.awsErrorDetails().errorMessage())
+                            .results()
+                            .findFirst()
+                            .map(it -> " " + it.group())
+                            .orElse("")
+                    + ", also in the key's policy, and check that the key is enabled");
         }
         return switch (code(e)) {
             case "InvalidAccessKeyId", "SignatureDoesNotMatch", "ExpiredToken", "UnrecognizedClientException" ->

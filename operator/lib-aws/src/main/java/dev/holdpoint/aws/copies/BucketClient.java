@@ -26,6 +26,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
+import software.amazon.awssdk.services.sts.StsClient;
 
 /** Builds the S3 client of a bucket. It uses the process's proxy, and its trust store unless the settings or the login name a CA. */
 public final class BucketClient {
@@ -52,6 +53,7 @@ public final class BucketClient {
     public static S3Client of(S3Backend backend, BucketLogin login) {
         return s3(backend.region(), http(backend.caBundle(), BACKEND_CA, login), login, backend.endpoint())
                 .forcePathStyle(backend.pathStyle())
+                .fipsEnabled(fips(backend, backend.endpoint()))
                 .build();
     }
 
@@ -63,16 +65,41 @@ public final class BucketClient {
                         http(backend.caBundle(), BACKEND_CA, login),
                         login,
                         backend.tableEndpoint())
+                .fipsEnabled(fips(backend, backend.tableEndpoint()))
                 .build();
     }
 
-    /** Many S3-compatible stores reject the SDK's trailing checksums. Each upload has a Content-MD5 instead. */
+    /** The client with which a login assumes a role for a backend. */
+    static StsClient sts(S3Backend backend, BucketLogin login) {
+        return configured(
+                        StsClient.builder(),
+                        backend.region(),
+                        http(
+                                backend.caBundle()
+                                        .filter(any -> backend.stsEndpoint().isPresent()),
+                                BACKEND_CA,
+                                login),
+                        login,
+                        backend.stsEndpoint())
+                .fipsEnabled(fips(backend, backend.stsEndpoint()))
+                .build();
+    }
+
+    /** The SDK refuses the flag together with an endpoint. Null leaves the choice to its own variable. */
+    private static Boolean fips(S3Backend backend, Optional<URI> endpoint) {
+        return (backend.fips() && endpoint.isEmpty()) ? Boolean.TRUE : null;
+    }
+
+    /**
+     * Many S3-compatible stores reject the SDK's trailing checksums. Each upload has a Content-MD5 instead. With {@code Expect:
+     * 100-continue}, the HTTP client would lose the reason for which a large upload is refused.
+     */
     private static S3ClientBuilder s3(
             String region, UrlConnectionHttpClient.Builder http, BucketLogin login, Optional<URI> endpoint) {
         return configured(S3Client.builder(), region, http, login, endpoint)
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false));
+                .serviceConfiguration(s3 -> s3.chunkedEncodingEnabled(false).expectContinueEnabled(false));
     }
 
     private static <B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>, C> B configured(

@@ -2,6 +2,7 @@ package dev.holdpoint.aws.copies;
 
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.backend.S3Backend;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -91,6 +92,15 @@ public final class BucketLogin {
                         e);
             }
         });
+    }
+
+    /**
+     * This login in a role, at the backend's token service.
+     *
+     * @param externalId the one that the role's trust policy asks for
+     */
+    public BucketLogin assuming(String role, Optional<String> externalId, S3Backend backend) {
+        return new BucketLogin(new RoleSession(this, role, externalId, backend), authorities);
     }
 
     AwsCredentialsProvider provider() {

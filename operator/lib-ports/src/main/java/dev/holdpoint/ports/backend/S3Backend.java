@@ -23,15 +23,18 @@ import java.util.stream.Stream;
  * The settings of an S3 backend, checked.
  *
  * @param config the arguments of the backend block; a nested one has a dot in its name
+ * @param role the attestor assumes it; people and plans never do
  */
-public record S3Backend(Map<String, String> config, String workspace, Optional<String> caBundle) {
+public record S3Backend(
+        Map<String, String> config, String workspace, Optional<String> caBundle, Optional<String> role) {
     private static final Pattern ARGUMENTS = Pattern.compile("bucket|key|region|workspace_key_prefix"
-            + "|use_lockfile|dynamodb_table|encrypt|kms_key_id|acl"
+            + "|use_lockfile|dynamodb_table|encrypt|kms_key_id|acl|use_fips_endpoint"
             + "|(dynamodb_|sts_|iam_)?endpoint|endpoints\\.(s3|dynamodb|sts|iam)|(use|force)_path_style"
             + "|skip_(credentials_validation|region_validation|requesting_account_id|metadata_api_check|s3_checksum)");
-    private static final List<String> FLAGS = List.of("use_lockfile", "encrypt", "use_path_style", "force_path_style");
-    private static final List<String> ENDPOINTS =
-            List.of("endpoints.s3", "endpoint", "endpoints.dynamodb", "dynamodb_endpoint");
+    private static final List<String> FLAGS =
+            List.of("use_lockfile", "encrypt", "use_path_style", "force_path_style", "use_fips_endpoint");
+    private static final List<String> ENDPOINTS = List.of(
+            "endpoints.s3", "endpoint", "endpoints.dynamodb", "dynamodb_endpoint", "endpoints.sts", "sts_endpoint");
 
     /** @throws Stalled if an argument is missing, unknown or malformed */
     public S3Backend {
@@ -67,6 +70,11 @@ public record S3Backend(Map<String, String> config, String workspace, Optional<S
         }
     }
 
+    /** A backend without a role. */
+    public S3Backend(Map<String, String> config, String workspace, Optional<String> caBundle) {
+        this(config, workspace, caBundle, Optional.empty());
+    }
+
     /**
      * Empty unless the stack has {@code spec.backend}.
      *
@@ -83,7 +91,8 @@ public record S3Backend(Map<String, String> config, String workspace, Optional<S
             return new S3Backend(
                     config,
                     Objects.requireNonNullElse(stack.workspace, "default"),
-                    Optional.ofNullable(backend.caBundle));
+                    Optional.ofNullable(backend.caBundle),
+                    Optional.ofNullable(backend.role));
         });
     }
 
@@ -126,7 +135,8 @@ public record S3Backend(Map<String, String> config, String workspace, Optional<S
     /** The state object's URL. Every byte of its path is encoded as a signature of AWS requires. */
     public URI objectUrl() {
         String domain = region().startsWith("cn-") ? "amazonaws.com.cn" : "amazonaws.com";
-        URI store = endpoint().orElseGet(() -> URI.create("https://s3." + region() + "." + domain));
+        URI store = endpoint()
+                .orElseGet(() -> URI.create((fips() ? "https://s3-fips." : "https://s3.") + region() + "." + domain));
         boolean inPath = pathStyle()
                 || !bucket().matches("[a-z0-9-]+")
                 || store.getRawAuthority().matches("[0-9.:]+");
@@ -149,6 +159,15 @@ public record S3Backend(Map<String, String> config, String workspace, Optional<S
 
     public Optional<URI> tableEndpoint() {
         return url("endpoints.dynamodb", "dynamodb_endpoint");
+    }
+
+    /** The token service at which a role for this backend is assumed. */
+    public Optional<URI> stsEndpoint() {
+        return url("endpoints.sts", "sts_endpoint");
+    }
+
+    public boolean fips() {
+        return flag("use_fips_endpoint");
     }
 
     /** The kinds of lock that the backend configures, in the order in which engines take them. */

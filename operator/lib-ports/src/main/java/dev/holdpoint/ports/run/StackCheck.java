@@ -5,7 +5,10 @@ import dev.holdpoint.api.CheckOutcome;
 import dev.holdpoint.api.CheckResult;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackCheckStatus;
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.backend.S3Backend;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -57,13 +60,33 @@ public final class StackCheck {
                 .filter(check -> request(stack).equals(Optional.of(check.request)));
     }
 
-    /** Whether the last check run was denied the backend's state object; empty unless it checked this version of the stack. */
+    /** Whether the last check run was denied the backend's state object; empty unless it checked this version of the stack, and that object. */
     public static Optional<Boolean> backendDenied(InfrastructureStack stack, long version) {
         return Optional.ofNullable(stack.getStatus())
                 .map(status -> status.check)
                 .filter(check -> check.version != null && check.version == version)
+                .filter(check -> triedTheObject(check, stack.getSpec()))
                 .map(check -> check.results.stream()
                         .anyMatch(it -> BACKEND_TEST.equals(it.test) && it.outcome == CheckOutcome.Passed));
+    }
+
+    /** Earlier releases recorded no object. With an empty {@code workspace_key_prefix}, they tried the wrong one. */
+    private static boolean triedTheObject(StackCheckStatus check, StackSpec stack) {
+        return check.stateObject == null
+                ? stack.backend == null
+                        || stack.backend.config.stream()
+                                .noneMatch(it -> it.name.equals("workspace_key_prefix") && it.value.isEmpty())
+                : stateObject(stack).equals(Optional.of(check.stateObject));
+    }
+
+    /** The value of {@code status.check.stateObject}; empty without a valid {@code spec.backend}. */
+    public static Optional<String> stateObject(StackSpec stack) {
+        try {
+            return S3Backend.of(stack).map(S3Backend::address);
+        } catch (Stalled e) {
+            // The attestor reports invalid arguments in the stack's condition.
+            return Optional.empty();
+        }
     }
 
     /** What the last check run saw when it tried to read the backend's state object. */

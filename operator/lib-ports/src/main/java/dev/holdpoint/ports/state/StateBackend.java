@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.holdpoint.api.AwsProfile;
 import dev.holdpoint.api.BackendArgument;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.scan.RemoteStateAddress;
@@ -26,6 +27,7 @@ public record StateBackend(String type, Map<String, String> config, String works
     /** A variable of {@code secrets.planEnv} with this prefix is a secret argument, such as {@code STATE_BACKEND_TOKEN}. */
     public static final String SECRET_PREFIX = "STATE_BACKEND_";
 
+    private static final String PROFILE_PREFIX = "state:";
     private static final String DEFAULT = "default";
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -49,6 +51,31 @@ public record StateBackend(String type, Map<String, String> config, String works
             }
             return new StateBackend(observe.backend, config, Objects.requireNonNullElse(stack.workspace, DEFAULT));
         });
+    }
+
+    /** The name of the entry of {@code cloud.awsProfiles} with which a stack's plans read the states in a bucket. */
+    public static String profileOf(String bucket) {
+        return PROFILE_PREFIX + bucket;
+    }
+
+    /** Whether this entry of {@code cloud.awsProfiles} is for a bucket of states, and not for a provider. */
+    public static boolean isStateProfile(AwsProfile profile) {
+        return profile.name.startsWith(PROFILE_PREFIX);
+    }
+
+    /** The backend as this stack's plans read it: with the stack's profile for the bucket, if it has one. */
+    public StateBackend readBy(StackSpec reader) {
+        String profile = profileOf(config.getOrDefault("bucket", ""));
+        if (!type.equals("s3")
+                || reader.cloud == null
+                || Stream.ofNullable(reader.cloud.awsProfiles)
+                        .flatMap(List::stream)
+                        .noneMatch(it -> it.name.equals(profile))) {
+            return this;
+        }
+        Map<String, String> all = new HashMap<>(config);
+        all.put("profile", profile);
+        return new StateBackend(type, all, workspace);
     }
 
     /** For people, such as {@code s3 BUCKET/KEY}; only the type if the address has no short form. */
@@ -98,10 +125,8 @@ public record StateBackend(String type, Map<String, String> config, String works
         Map<String, String> all = new TreeMap<>(config);
         boolean named = !workspace.equals(DEFAULT);
         if (type.equals("s3") && named) {
-            all.computeIfPresent(
-                    "key",
-                    (name, key) -> (config.getOrDefault("workspace_key_prefix", "env:") + "/" + workspace + "/" + key)
-                            .replaceFirst("^/", ""));
+            RemoteStateAddress.of(type, config, workspace)
+                    .ifPresent(address -> all.put("key", address.substring(address.indexOf('/') + 1)));
         } else if (type.equals("azurerm") && named) {
             all.computeIfPresent("key", (name, key) -> key + "env:" + workspace);
         } else if (type.equals("remote")) {

@@ -25,6 +25,7 @@ class S3BackendTest {
         assertThat(backend("default", Map.of()).address()).isEqualTo("s3://b/shop/state");
         assertThat(backend("prod", Map.of()).key()).isEqualTo("env:/prod/shop/state");
         assertThat(backend("prod", Map.of("workspace_key_prefix", "ws")).path()).isEqualTo("b/ws/prod/shop/state");
+        assertThat(backend("prod", Map.of("workspace_key_prefix", "")).path()).isEqualTo("b/prod/shop/state");
     }
 
     @Test

@@ -88,7 +88,9 @@ public final class UpstreamOutputs {
         List<String> masked = new ArrayList<>();
         for (String name : StackUpstreams.names(context.settings().stack().getSpec())) {
             StackSpec upstream = demandConsent(context, name);
-            backend(context, name, upstream).ifPresent(backend -> backends.put(name, backend));
+            backend(context, name, upstream)
+                    .ifPresent(backend -> backends.put(
+                            name, backend.readBy(context.settings().stack().getSpec())));
             // The run must not get the upstream's Secrets, so it cannot tell which outputs contain one.
             if (upstream.secrets != null
                     && upstream.secrets.variables != null

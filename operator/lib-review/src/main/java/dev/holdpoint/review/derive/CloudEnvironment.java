@@ -61,7 +61,8 @@ public final class CloudEnvironment {
         }
         if (kind == RunKind.PLAN) {
             StateBackend.of(spec)
-                    .ifPresent(backend -> all.put(RunVariables.BACKEND, StateBackend.encode(Map.of(stack, backend))));
+                    .ifPresent(backend ->
+                            all.put(RunVariables.BACKEND, StateBackend.encode(Map.of(stack, backend.readBy(spec)))));
         }
         return all;
     }

@@ -85,8 +85,11 @@ public final class RemoteStateOverride {
         // The engine reads this file after the one for roles, and replaces whole arguments.
         String config = AwsRoles.areListed(stack) ? AwsRoleOverride.config(source) : source.argument("config");
         String table = table(upstreams);
-        String file =
-                "[for r in [" + given + "] : lookup(" + table + ", " + RemoteStateAddress.EXPRESSION + ", \"\")][0]";
+        String former = upstreams.keySet().stream().anyMatch(it -> it.contains("/env:/"))
+                ? "lookup(" + table + ", " + RemoteStateAddress.FORMER_EXPRESSION + ", \"\")"
+                : "\"\"";
+        String file = "[for r in [" + given + "] : lookup(" + table + ", " + RemoteStateAddress.EXPRESSION + ", "
+                + former + ")][0]";
         String choice = "][" + file + " == \"\" ? 0 : 1]\n";
         return "data \"" + TYPE + "\" " + DataSourceText.quoted(source.name()) + " {\n"
                 + "backend = [" + source.argument("backend") + ", \"local\"" + choice
