@@ -11,8 +11,10 @@ import dev.holdpoint.api.ChangeSource;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.PullRequestSource;
 import dev.holdpoint.api.UnappliedSource;
+import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.flow.CommonFacts;
 import dev.holdpoint.core.flow.ControllerSnapshot;
+import dev.holdpoint.core.flow.RoundView;
 import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot;
 import dev.holdpoint.core.flow.pullrequest.MergeSnapshot;
 import dev.holdpoint.core.flow.pullrequest.PullRequestSnapshot;
@@ -85,13 +87,23 @@ class ArchitectureTest {
     }
 
     @Test
-    void no_record_in_a_snapshot_of_the_operator_has_more_than_12_components() {
+    void no_record_in_a_snapshot_has_more_than_12_components() {
         Set<Class<?>> types = new HashSet<>();
-        Stream.of(ControllerSnapshot.class, PullRequestSnapshot.class, IntakeSnapshot.class, MergeSnapshot.class)
+        Stream.of(
+                        ControllerSnapshot.class,
+                        PullRequestSnapshot.class,
+                        IntakeSnapshot.class,
+                        MergeSnapshot.class,
+                        AttestSnapshot.class)
                 .forEach(snapshot -> collectFacts(snapshot, types));
 
         assertThat(types)
-                .contains(ControllerSnapshot.Planning.class, ControllerSnapshot.Review.class, CommonFacts.class);
+                .contains(
+                        ControllerSnapshot.Planning.class,
+                        ControllerSnapshot.Review.class,
+                        CommonFacts.class,
+                        AttestSnapshot.Ordered.class,
+                        RoundView.class);
         assertThat(types)
                 .filteredOn(type -> type.isRecord() && type.getRecordComponents().length > 12)
                 .isEmpty();

@@ -125,8 +125,8 @@ class StateCopiesTest {
         return out.toString(UTF_8);
     }
 
-    private AttestorObservation observed() {
-        return Observers.withoutForge(world, null).observe(world.change(Phase.Refused));
+    private AttestorObservation.Rendered observed() {
+        return Observers.rendered(world, world.change(Phase.AwaitingApproval));
     }
 
     @Test
@@ -141,7 +141,7 @@ class StateCopiesTest {
 
     @Test
     void no_apply_starts_while_the_store_is_down_even_without_a_state() {
-        AttestorObservation seen = observed();
+        AttestorObservation.Rendered seen = observed();
         assertThat(hold.check(seen)).isEmpty();
 
         store.setDown(true);
@@ -159,7 +159,7 @@ class StateCopiesTest {
 
     @Test
     void an_answer_of_the_store_is_reused_until_it_has_allowed_one_order() {
-        AttestorObservation seen = observed();
+        AttestorObservation.Rendered seen = observed();
         assertThat(hold.check(seen)).isEmpty();
         store.setDown(true);
         assertThat(hold.check(seen)).as("while a later hold waits").isEmpty();
@@ -173,7 +173,7 @@ class StateCopiesTest {
         world.stored(STATE);
         store.failPuts(key -> true);
         schedule.run();
-        AttestorObservation seen = observed();
+        AttestorObservation.Rendered seen = observed();
 
         assertThat(condition(CopyHealth.COPIED).getStatus()).isEqualTo("False");
         assertThat(hold.check(seen)).isPresent();

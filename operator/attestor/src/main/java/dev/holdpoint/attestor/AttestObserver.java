@@ -1,13 +1,13 @@
 package dev.holdpoint.attestor;
 
-import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.ApplyRun;
-import dev.holdpoint.core.flow.Basis;
+import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.flow.FlowPhase;
-import dev.holdpoint.core.flow.SettingsStanding;
+import dev.holdpoint.core.flow.UnverifiedSettings;
+import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.ports.run.Grants;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Phases;
@@ -41,12 +41,16 @@ final class AttestObserver {
     }
 
     AttestorObservation observe(InfrastructureChange change) {
-        FlowPhase stage = Phases.stage(change.getStatus() == null ? null : change.getStatus().phase);
-        if (stage.isEnd()) {
+        FlowPhase phase = Phases.stage(change.getStatus() == null ? null : change.getStatus().phase);
+        if (phase.isEnd()) {
             reviews.forget(change);
         }
-        return switch (stage) {
-            case NEW, PENDING, OPEN, PLANNING, REVIEWED, DRAFTED -> early(change, stage);
+        return switch (phase) {
+            case NEW, PENDING, OPEN, PLANNING, REVIEWED, DRAFTED ->
+                new AttestorObservation.WithoutContext(
+                        new AttestSnapshot.Early(
+                                phase, ports.grants().any(change.getMetadata().getUid())),
+                        change);
             case REFUSED,
                     REJECTED,
                     AWAITING_APPROVAL,
@@ -60,99 +64,131 @@ final class AttestObserver {
                     EXPIRED ->
                 switch (contextLoader.of(change)) {
                     case ChangeContextLoader.Found.Missing(var why, var next) ->
-                        withoutSettings(change, stage, new SettingsStanding.NotInForce(why, next));
-                    case ChangeContextLoader.Found.Set(var context) -> seen(context, stage);
+                        unverified(change, phase, new UnverifiedSettings(why, next));
+                    case ChangeContextLoader.Found.Set(var context) -> observe(context);
                 };
         };
     }
 
-    /** Observes a change without loading its context again. */
+    /** Observes a change that has had its review, without loading its context again. */
     AttestorObservation observe(ChangeContext context) {
-        return seen(context, Phases.stage(context.change().getStatus().phase));
-    }
-
-    private AttestorObservation early(InfrastructureChange change, FlowPhase stage) {
-        AttestFacts facts = new AttestFacts(stage, round(change), new SettingsStanding.InForce(""));
-        facts.granted = ports.grants().any(change.getMetadata().getUid());
-        return facts.withoutPlan(change, Optional.empty());
+        FlowPhase phase = Phases.stage(context.change().getStatus().phase);
+        int round = AttestorObservation.roundOf(context.change());
+        if (phase == FlowPhase.REFUSED) {
+            return refused(context, round);
+        }
+        Optional<InfrastructurePlan> plan = ports.plans().find(context.uid(), round);
+        Optional<Long> order = plan.flatMap(it -> context.history().order(context.uid(), round, digest(it)));
+        return switch (phase) {
+            case AWAITING_APPROVAL, REJECTED -> {
+                boolean granted = phase == FlowPhase.REJECTED
+                        ? ports.grants().any(context.uid())
+                        : order.isPresent() && isGranted(context, round, plan);
+                yield ballots.counting(
+                        context,
+                        new AttestSnapshot.OpenRound(phase, context.settings().mode(), granted),
+                        plan,
+                        order);
+            }
+            case APPROVED ->
+                order.flatMap(it -> context.history().approval(new PlanApproved.Place(context.stack(), it)))
+                        .flatMap(approved -> plan.map(it -> ordered(context, round, it, approved)))
+                        .orElseGet(() -> AttestorObservation.uncounted(
+                                new AttestSnapshot.Unordered(context.hasEnded()), context, plan));
+            case APPLYING ->
+                AttestorObservation.uncounted(
+                        new AttestSnapshot.Applying(
+                                order,
+                                context.hasEnded(),
+                                isGranted(context, round, plan),
+                                applyRun(context, phase, round, order.isPresent()),
+                                parts.stops().view(context, round)),
+                        context,
+                        plan);
+            case APPLIED, FAILED, WITHDRAWN, MERGED, SUPERSEDED, EXPIRED ->
+                AttestorObservation.uncounted(ended(context, phase, round, order), context, plan);
+            case NEW, PENDING, OPEN, PLANNING, REVIEWED, DRAFTED, REFUSED ->
+                throw new IllegalArgumentException("a change in the phase " + phase + " has no plan to attest");
+        };
     }
 
     /** A running apply can still be stopped. */
-    private AttestorObservation withoutSettings(
-            InfrastructureChange change, FlowPhase stage, SettingsStanding settings) {
-        AttestFacts facts = new AttestFacts(stage, round(change), settings);
-        Optional<ChangeContext> recorded = stage == FlowPhase.APPROVED || stage == FlowPhase.APPLYING
+    private AttestorObservation unverified(InfrastructureChange change, FlowPhase phase, UnverifiedSettings settings) {
+        Optional<ChangeContext> recorded = phase == FlowPhase.APPROVED || phase == FlowPhase.APPLYING
                 ? contextLoader.forStop(change)
                 : Optional.empty();
-        recorded.ifPresent(context -> facts.stop = parts.stops().view(context, facts.round));
-        return facts.withoutPlan(change, recorded);
+        AttestSnapshot snapshot = new AttestSnapshot.Unverified(
+                phase,
+                settings,
+                recorded.map(context -> parts.stops().view(context, AttestorObservation.roundOf(change))));
+        return recorded.<AttestorObservation>map(context -> new AttestorObservation.WithoutPlan(snapshot, context))
+                .orElseGet(() -> new AttestorObservation.WithoutContext(snapshot, change));
     }
 
-    private static int round(InfrastructureChange change) {
-        ChangeStatus status = change.getStatus();
-        return status == null || status.round == null ? 1 : status.round;
+    private AttestorObservation refused(ChangeContext context, int round) {
+        return new AttestorObservation.WithoutPlan(
+                new AttestSnapshot.Refused(
+                        ports.grants().any(context.uid()),
+                        !context.predatesGap() && !context.history().refused(context.uid(), round)),
+                context);
     }
 
-    private AttestorObservation seen(ChangeContext context, FlowPhase stage) {
-        return stage == FlowPhase.REFUSED ? refused(context) : decided(context, stage);
+    private AttestorObservation ordered(
+            ChangeContext context, int round, InfrastructurePlan plan, PlanApproved approved) {
+        long order = approved.place().order();
+        ApplyRun apply = applyRun(context, FlowPhase.APPROVED, round, true);
+        Optional<String> intent = context.history().intent(context.stack(), order);
+        Optional<RoundJudge.Counted> late = context.predatesGap()
+                ? Optional.empty()
+                : Optional.of(ballots.late(context, plan, approved, intent.isEmpty() && canBeReleased(apply)));
+        AttestSnapshot.Ordered snapshot = new AttestSnapshot.Ordered(
+                order,
+                context.settings().mode(),
+                Withdrawals.reason(context.change()).isPresent(),
+                late.map(count -> BallotObserver.unrecorded(context, count).size())
+                        .orElse(0),
+                apply,
+                intent,
+                context.pause(),
+                parts.stops().view(context, round));
+        return new AttestorObservation.Ordered(snapshot, context, plan, approved, late);
     }
 
-    private AttestorObservation refused(ChangeContext context) {
-        AttestFacts facts = new AttestFacts(
-                FlowPhase.REFUSED,
-                round(context.change()),
-                new SettingsStanding.InForce(context.settings().digest().hex()));
-        facts.granted = ports.grants().any(context.uid());
-        facts.unrecordedRefusal = !context.predatesGap() && !context.history().refused(context.uid(), facts.round);
-        return facts.withoutPlan(context.change(), Optional.of(context));
+    /** Whether the run has a pod that the ledger could name, which lets it take the lock. */
+    private static boolean canBeReleased(ApplyRun apply) {
+        return apply instanceof ApplyRun.Starting starting
+                ? starting.hasNode()
+                : apply instanceof ApplyRun.Started || apply instanceof ApplyRun.Idle;
     }
 
-    private AttestorObservation decided(ChangeContext context, FlowPhase stage) {
-        int round = round(context.change());
-        AttestFacts facts = new AttestFacts(
-                stage,
+    private AttestSnapshot ended(ChangeContext context, FlowPhase phase, int round, Optional<Long> order) {
+        // A recorded end means that the merge was seen; the base may have moved on since.
+        boolean mergedSeen = context.hasEnded() || context.change().getSpec().appliesInPart() || merged(context, round);
+        return new AttestSnapshot.Ended(
+                phase,
                 round,
-                new SettingsStanding.InForce(context.settings().digest().hex()));
-        facts.mode = context.settings().mode();
-        Optional<InfrastructurePlan> plan = ports.plans().find(context.uid(), round);
-        Optional<Sha256> digest = plan.map(p -> Sha256.parse(p.getSpec().digest));
-        facts.order = digest.flatMap(d -> context.history().order(context.uid(), round, d));
-        boolean roundIsOver = stage.isEnd() || stage == FlowPhase.REJECTED;
-        facts.granted = roundIsOver
-                ? ports.grants().any(context.uid())
-                : digest.filter(any -> facts.order.isPresent() || stage != FlowPhase.AWAITING_APPROVAL)
-                        .map(d -> ports.grants().stands(new Grants.Grant(context.uid(), context.stack(), round, d)))
-                        .orElse(false);
-        facts.intent = facts.order.flatMap(o -> context.history().intent(context.stack(), o));
-        if (stage == FlowPhase.AWAITING_APPROVAL || stage == FlowPhase.REJECTED) {
-            if (context.predatesGap()) {
-                facts.basis = Basis.changed("the ledger lost entries, which ends this change");
-                return facts.withoutPlan(context.change(), Optional.of(context));
-            }
-            return ballots.attested(context, facts, plan);
-        }
-        facts.withdrawn = Withdrawals.reason(context.change()).isPresent();
-        if (context.change().getStatus().plan != null) {
-            facts.apply = facts.order.isPresent() ? applies.of(context, stage, round) : new ApplyRun.NotStarted();
-        }
-        facts.stop = parts.stops().view(context, round);
-        facts.heldBack = context.pause();
-        facts.endRecorded = context.hasEnded();
-        // It was recorded because the merge was seen; the base may have moved on since.
-        facts.mergedSeen = context.hasEnded() || context.change().getSpec().appliesInPart() || merged(context, round);
-        facts.unmerged = facts.order.isPresent()
-                && new StateView(context.state()).unmerged().equals(facts.order);
-        Optional<RoundJudge.Counted> late = stage == FlowPhase.APPROVED && !context.predatesGap()
-                ? plan.flatMap(it -> ballots.late(context, it, facts))
-                : Optional.empty();
-        return new AttestorObservation(
-                facts.snapshot(),
-                context.change(),
-                Optional.of(context),
-                Optional.empty(),
-                plan,
-                Optional.empty(),
-                late);
+                order,
+                ports.grants().any(context.uid()),
+                applyRun(context, phase, round, order.isPresent()),
+                context.hasEnded(),
+                mergedSeen,
+                order.isPresent() && new StateView(context.state()).unmerged().equals(order));
+    }
+
+    private ApplyRun applyRun(ChangeContext context, FlowPhase phase, int round, boolean ordered) {
+        return ordered && context.change().getStatus().plan != null
+                ? applies.of(context, phase, round)
+                : new ApplyRun.NotStarted();
+    }
+
+    private boolean isGranted(ChangeContext context, int round, Optional<InfrastructurePlan> plan) {
+        return plan.filter(it ->
+                        ports.grants().stands(new Grants.Grant(context.uid(), context.stack(), round, digest(it))))
+                .isPresent();
+    }
+
+    private static Sha256 digest(InfrastructurePlan plan) {
+        return Sha256.parse(plan.getSpec().digest);
     }
 
     /** Whether the commit that was approved, in the ledger's words, is on the base branch. */

@@ -7,9 +7,13 @@ import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.RequeueState;
 import dev.holdpoint.api.StopStatus;
+import dev.holdpoint.attestor.AttestorObservation.InContext;
+import dev.holdpoint.attestor.AttestorObservation.Planned;
+import dev.holdpoint.attestor.AttestorObservation.Rendered;
+import dev.holdpoint.attestor.AttestorObservation.Unrendered;
 import dev.holdpoint.core.approval.Approval;
 import dev.holdpoint.core.approval.Ballot;
-import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.core.flow.StopView;
 import dev.holdpoint.ports.Stalled;
@@ -37,7 +41,7 @@ final class AttestPerformer {
 
     Outcome perform(AttestStep step, AttestorObservation seen) {
         return switch (step) {
-            case AttestStep.StartRender start -> startRender(start, seen);
+            case AttestStep.StartRender start -> startRender(start, seen.as(Unrendered.class));
             case AttestStep.Append append -> throw new IllegalArgumentException("only the LedgerWriter appends");
             case AttestStep.WriteGrant grant -> {
                 // A grant says something only while the rules that ask for it are in force.
@@ -46,10 +50,15 @@ final class AttestPerformer {
                         .ifPresent(why -> {
                             throw new Stalled("approved, and not started: " + why);
                         });
-                ports.grants().write(new Grants.Grant(uid(seen), context(seen).stack(), round(seen), plan(seen)));
+                ports.grants()
+                        .write(new Grants.Grant(
+                                uid(seen),
+                                context(seen).stack(),
+                                seen.round(),
+                                seen.as(Planned.class).planDigest()));
                 yield Outcome.DONE;
             }
-            case AttestStep.MarkApproved mark -> Outcome.status(s -> approve(s, seen, mark.order()));
+            case AttestStep.MarkApproved mark -> Outcome.status(s -> approve(s, seen.as(Rendered.class), mark.order()));
             case AttestStep.MarkRejected mark -> Outcome.status(s -> s.phase = Phase.Rejected);
             case AttestStep.MarkReopened mark -> Outcome.status(s -> s.phase = Phase.AwaitingApproval);
 
@@ -62,11 +71,11 @@ final class AttestPerformer {
                 yield Outcome.DONE;
             }
             case AttestStep.RemovePod remove -> {
-                ports.runs().removeFinishedPod(uid(seen), round(seen));
+                ports.runs().removeFinishedPod(uid(seen), seen.round());
                 yield Outcome.DONE;
             }
             case AttestStep.RemoveUnstartedPod remove -> {
-                ports.runs().removeUnstartedPod(uid(seen), round(seen));
+                ports.runs().removeUnstartedPod(uid(seen), seen.round());
                 yield Outcome.DONE;
             }
             case AttestStep.FreeLock free -> {
@@ -77,14 +86,15 @@ final class AttestPerformer {
             case AttestStep.ClearUnmerged clear -> {
                 ports.stateStore()
                         .clearUnmerged(
-                                context(seen).state(), seen.snapshot().order().orElseThrow());
+                                context(seen).state(),
+                                ((AttestSnapshot.Ended) seen.snapshot()).order().orElseThrow());
                 yield Outcome.DONE;
             }
             case AttestStep.Waiting wait -> Outcome.DONE;
         };
     }
 
-    private Outcome startRender(AttestStep.StartRender start, AttestorObservation seen) {
+    private Outcome startRender(AttestStep.StartRender start, Unrendered seen) {
         Optional<Outcome> held =
                 holds.stream().flatMap(hold -> hold.beforeRender(seen).stream()).findFirst();
         if (held.isEmpty()) {
@@ -95,27 +105,21 @@ final class AttestPerformer {
 
     /** Lets each hold update its part of the status. */
     void reportHolds(AttestorObservation seen, ChangeStatus status) {
-        holds.forEach(hold -> hold.report(seen, status));
+        if (seen instanceof Planned planned) {
+            holds.forEach(hold -> hold.report(planned, status));
+        }
     }
 
     private static ChangeContext context(AttestorObservation seen) {
-        return seen.context().orElseThrow();
+        return seen.as(InContext.class).context();
     }
 
     private static String uid(AttestorObservation seen) {
         return seen.change().getMetadata().getUid();
     }
 
-    private static int round(AttestorObservation seen) {
-        return seen.snapshot().round();
-    }
-
-    private static Sha256 plan(AttestorObservation seen) {
-        return Sha256.parse(seen.plan().orElseThrow().getSpec().digest);
-    }
-
-    static RunRequest render(int attempt, AttestorObservation seen) {
-        ChangeContext context = context(seen);
+    static RunRequest render(int attempt, Planned seen) {
+        ChangeContext context = seen.context();
         return new RunRequest(
                 RunKind.RENDER,
                 RunRoles.ATTESTOR,
@@ -123,20 +127,19 @@ final class AttestPerformer {
                 context.stack(),
                 context.settings().stack().getSpec(),
                 context.settings().digest(),
-                round(seen),
+                seen.round(),
                 attempt,
-                Optional.of(plan(seen)),
+                Optional.of(seen.planDigest()),
                 Optional.empty());
     }
 
-    private void approve(ChangeStatus status, AttestorObservation seen, long order) {
-        ChangeContext context = context(seen);
-        Ballot.Granted granted =
-                seen.votes().orElseThrow().votes().ballot().granted().orElseThrow();
+    private void approve(ChangeStatus status, Rendered seen, long order) {
+        ChangeContext context = seen.context();
+        Ballot.Granted granted = seen.votes().votes().ballot().granted().orElseThrow();
         ApprovalStatus approval = new ApprovalStatus();
-        approval.round = round(seen);
-        approval.planDigest = plan(seen).hex();
-        approval.head = seen.standing().orElseThrow().head();
+        approval.round = seen.round();
+        approval.planDigest = seen.planDigest().hex();
+        approval.head = seen.standing().head();
         approval.required = granted.quorum().required();
         approval.approvers = Approval.of(granted).approvers();
         approval.order = order;
@@ -149,9 +152,9 @@ final class AttestPerformer {
     }
 
     private static StopStatus stopStatus(AttestorObservation seen) {
-        StopView.Stop stop = seen.snapshot().stop().recorded().orElseThrow();
+        StopView.Stop stop = StopRequests.recorded(context(seen), seen.round()).orElseThrow();
         StopStatus status = new StopStatus();
-        status.round = round(seen);
+        status.round = seen.round();
         status.message = stop.words();
         status.kill = stop.kill();
         return status;

@@ -5,6 +5,10 @@ import dev.holdpoint.api.ForgeReviews;
 import dev.holdpoint.api.GroupStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.attestor.AttestorObservation.Counted;
+import dev.holdpoint.attestor.AttestorObservation.InContext;
+import dev.holdpoint.attestor.AttestorObservation.Ordered;
+import dev.holdpoint.attestor.AttestorObservation.Rendered;
 import dev.holdpoint.core.approval.Ballot;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.AttestFlow;
@@ -15,7 +19,6 @@ import dev.holdpoint.core.flow.FlowDecision;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.PreviewCheck;
-import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Look;
 import dev.holdpoint.reconcile.Outcome;
@@ -24,9 +27,7 @@ import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.StatusOwner;
 import dev.holdpoint.reconcile.StatusWriter;
-import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
-import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.runs.RunRoles;
 import dev.holdpoint.review.derive.SettingsInForce;
 import java.time.Clock;
@@ -69,8 +70,7 @@ final class AttestRole implements Role {
             return Look.waits(RequeueIntervals.IDLE);
         }
         AttestorObservation seen = observer.observe(change);
-        if (seen.plan().isEmpty()
-                && seen.context().isPresent()
+        if (seen instanceof AttestorObservation.WithoutPlan
                 && change.getStatus().phase != Phase.Refused
                 && change.getStatus().plan != null) {
             // The plan may be on its way to the informer, whose event wakes nobody.
@@ -78,12 +78,12 @@ final class AttestRole implements Role {
         }
         FlowDecision<AttestStep> decision = AttestFlow.decide(seen.snapshot());
         if (decision.step() instanceof AttestStep.Append append && !ledger.foundNothingDue(change)) {
-            return Look.waits(ledger.submit(seen, append));
+            return Look.waits(ledger.submit(seen.as(InContext.class), append));
         }
         if (!(decision.step() instanceof AttestStep.Waiting step)) {
             return Look.AFRESH;
         }
-        Duration delay = again(seen, step, Outcome.DONE);
+        Duration delay = RequeueDelay.after(seen, step, Outcome.DONE);
         return ownsStatus(seen)
                 ? reporter.waits(change, hold(seen, decision, Outcome.DONE), edit(seen, decision, Outcome.DONE), delay)
                 : Look.waits(delay);
@@ -98,7 +98,7 @@ final class AttestRole implements Role {
         AttestorObservation seen = observer.observe(change);
         FlowDecision<AttestStep> decision = AttestFlow.decide(seen.snapshot());
         return decision.step() instanceof AttestStep.Append append
-                ? ledger.submit(seen, append)
+                ? ledger.submit(seen.as(InContext.class), append)
                 : conclude(seen, decision, performer.perform(decision.step(), seen));
     }
 
@@ -109,7 +109,7 @@ final class AttestRole implements Role {
         }
         return outcome.until()
                 .map(end -> RequeueIntervals.until(end, clock.instant()))
-                .orElseGet(() -> again(seen, decision.step(), outcome));
+                .orElseGet(() -> RequeueDelay.after(seen, decision.step(), outcome));
     }
 
     /** Returns whether the change's place in the line has changed. */
@@ -133,24 +133,23 @@ final class AttestRole implements Role {
     }
 
     private static boolean ownsStatus(AttestorObservation seen) {
-        return StatusOwner.of(seen.snapshot().stage(), seen.snapshot().apply()) == StatusOwner.ATTESTOR;
+        ApplyRun apply = seen instanceof Ordered ordered ? ordered.snapshot().apply() : new ApplyRun.NotStarted();
+        return StatusOwner.of(seen.snapshot().phase(), apply) == StatusOwner.ATTESTOR;
     }
 
     private static Hold hold(AttestorObservation seen, FlowDecision<AttestStep> decision, Outcome outcome) {
         Hold hold = outcome.after(decision);
         return new Hold(
-                hold.because()
-                        + shortfall(seen)
-                        + VoteReport.notKept(seen)
-                        + RejectionReport.ofOtherRounds(seen)
-                        + evaluation(seen),
+                hold.because() + (seen instanceof Counted counted ? remarks(counted) : "") + evaluation(seen),
                 hold.next(),
                 hold.cause());
     }
 
     private Consumer<ChangeStatus> edit(AttestorObservation seen, FlowDecision<AttestStep> decision, Outcome outcome) {
         return status -> {
-            votes(status, seen);
+            if (seen instanceof Counted counted) {
+                VoteReport.write(status, counted);
+            }
             line.write(
                     status,
                     seen,
@@ -172,122 +171,51 @@ final class AttestRole implements Role {
 
     /** The value of {@code status.group}; empty unless the round has its approvals and is first in line. */
     private static Optional<GroupStatus> group(AttestorObservation seen, Outcome outcome) {
-        AttestSnapshot now = seen.snapshot();
         if (!ChangeGroup.isMember(seen.change())
-                || now.stage() != FlowPhase.AWAITING_APPROVAL
-                || !(now.ballot() instanceof BallotView.Granted)
-                || !(now.derived() instanceof PreviewCheck.Same)
-                || now.basis().stale().isPresent()
-                || (now.order().isEmpty() && now.others().ahead().get().isPresent())) {
+                || !(seen.snapshot() instanceof AttestSnapshot.Rendered now)
+                || now.phase() != FlowPhase.AWAITING_APPROVAL
+                || !(now.count().ballot() instanceof BallotView.Granted)
+                || !(now.preview() instanceof PreviewCheck.Same)
+                || (now.order().isEmpty() && now.count().others().ahead().get().isPresent())) {
             return Optional.empty();
         }
         GroupStatus status = new GroupStatus();
-        status.approvedRound = now.round();
-        status.delayed = (outcome.trouble().isPresent() || now.heldBack().isPresent()) ? true : null;
+        status.approvedRound = seen.round();
+        status.delayed = outcome.trouble().isPresent() ? true : null;
         return Optional.of(status);
     }
 
+    private static String remarks(Counted seen) {
+        return (seen instanceof Rendered rendered ? shortfall(rendered) : "")
+                + VoteReport.notKept(seen)
+                + RejectionReport.ofOtherRounds(seen);
+    }
+
     /** "2 of 2" may still lack a signed tag or a hardware key. */
-    private static String shortfall(AttestorObservation seen) {
-        if (!(seen.votes().map(it -> it.votes().ballot()).orElse(null) instanceof Ballot.Pending pending)
-                || seen.snapshot().stage() != FlowPhase.AWAITING_APPROVAL
-                || seen.snapshot().unrecorded() > 0
-                || seen.snapshot().basis().stale().isPresent()) {
+    private static String shortfall(Rendered seen) {
+        AttestSnapshot.Count count = seen.snapshot().count();
+        if (!(seen.votes().votes().ballot() instanceof Ballot.Pending pending)
+                || seen.snapshot().phase() != FlowPhase.AWAITING_APPROVAL
+                || count.unrecorded() > 0) {
             return "";
         }
-        Optional<SettingsInForce> withReviews = seen.context()
-                .map(ChangeContext::settings)
-                .filter(it -> it.stack().getSpec().forgeReviews == ForgeReviews.Count);
-        if (withReviews.filter(it -> !it.hasForge()).isPresent()) {
+        SettingsInForce settings = seen.context().settings();
+        boolean withReviews = settings.stack().getSpec().forgeReviews == ForgeReviews.Count;
+        if (withReviews && !settings.hasForge()) {
             return "; the stack counts forge reviews, but its ChangeRepository has no spec.forge, so only signed tags count";
         }
         boolean enoughPeople =
-                seen.snapshot().ballot() instanceof BallotView.Pending count && count.counted() >= count.required();
-        return withReviews.isPresent() || (enoughPeople && !pending.missing().isEmpty())
+                count.ballot() instanceof BallotView.Pending(var counted, var required) && counted >= required;
+        return withReviews || (enoughPeople && !pending.missing().isEmpty())
                 ? "; missing: " + String.join(", ", pending.missing())
                 : "";
     }
 
     /** Nobody shall take what one person tries out for what two must sign. */
     private static String evaluation(AttestorObservation seen) {
-        boolean one = seen.context()
-                .filter(context -> context.settings().roster().isEvaluation())
-                .isPresent();
+        boolean one =
+                seen instanceof InContext it && it.context().settings().roster().isEvaluation();
         return one ? " (profile: evaluation)" : "";
-    }
-
-    private static void votes(ChangeStatus status, AttestorObservation seen) {
-        if (seen.snapshot().stage() == FlowPhase.AWAITING_APPROVAL
-                || seen.snapshot().stage() == FlowPhase.REJECTED) {
-            VoteReport.write(status, seen);
-        }
-    }
-
-    /** When to look at it again, after what was seen and done. */
-    static Duration again(AttestorObservation all, AttestStep step, Outcome outcome) {
-        AttestSnapshot seen = all.snapshot();
-        if (outcome.trouble().isPresent()) {
-            return RequeueIntervals.AGAIN;
-        }
-        if (step instanceof AttestStep.AwaitLine) {
-            return RequeueIntervals.BEHIND;
-        }
-        if (!(step instanceof AttestStep.Wait)) {
-            // A pod on a node that died goes when the node does, however often it is asked.
-            boolean waits = step instanceof AttestStep.RemovePod || step instanceof AttestStep.RemoveUnstartedPod;
-            return step instanceof AttestStep.StartRender
-                    ? RequeueIntervals.RUNNING
-                    : waits ? RequeueIntervals.QUEUED : RequeueIntervals.AT_ONCE;
-        }
-        if (ChangeGroup.isMember(all.change()) && waitsForGroup(seen)) {
-            return RequeueIntervals.IN_GROUP;
-        }
-        return switch (seen.stage()) {
-            case AWAITING_APPROVAL, REJECTED ->
-                seen.basis().stale().isEmpty()
-                                && seen.derived() instanceof PreviewCheck.None
-                                && !(seen.render() instanceof Run.Resting)
-                        ? RequeueIntervals.RUNNING
-                        : RequeueIntervals.IDLE;
-            case APPROVED, APPLYING -> RequeueIntervals.RUNNING;
-            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED ->
-                isOver(all) ? RequeueIntervals.OVER : RequeueIntervals.QUEUED;
-            case NEW, PENDING, OPEN, PLANNING, REFUSED, REVIEWED, DRAFTED -> RequeueIntervals.IDLE;
-        };
-    }
-
-    private static boolean waitsForGroup(AttestSnapshot seen) {
-        return seen.stage() == FlowPhase.APPROVED
-                ? seen.apply() instanceof ApplyRun.NotStarted
-                : seen.stage() == FlowPhase.APPLIED
-                        && !seen.mergedSeen()
-                        && !(seen.apply() instanceof ApplyRun.Started);
-    }
-
-    /**
-     * Whether nothing is left to do. A run writes its end first and gives the lock back after it: when it dies in between,
-     * only this change's passes free its stack.
-     */
-    private static boolean isOver(AttestorObservation all) {
-        AttestSnapshot seen = all.snapshot();
-        boolean waited = all.context()
-                .map(context -> new StateView(context.state()).waitsFor(context.change()))
-                .orElse(true);
-        return seen.endRecorded()
-                && !waited
-                && switch (seen.apply()) {
-                    case ApplyRun.NotStarted not -> true;
-                    case ApplyRun.Leaving leaving -> true;
-                    case ApplyRun.Gone gone -> true;
-                    case ApplyRun.Starting starting -> false;
-                    case ApplyRun.Requeuing requeuing -> false;
-                    case ApplyRun.Stuck stuck -> false;
-                    case ApplyRun.Started started -> false;
-                    case ApplyRun.Idle idle -> false;
-                    case ApplyRun.Overdue overdue -> false;
-                    case ApplyRun.Unreachable unreachable -> false;
-                    case ApplyRun.Finished finished -> false;
-                };
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.holdpoint.attestor;
 
+import dev.holdpoint.attestor.AttestorObservation.Ordered;
+import dev.holdpoint.attestor.AttestorObservation.Rendered;
 import dev.holdpoint.attestor.backend.BackendKeeper;
 import dev.holdpoint.core.backend.BackendFlow.Work;
 import dev.holdpoint.core.backend.BackendStatus;
@@ -40,13 +42,13 @@ final class BackendHold implements ApplyHold {
     }
 
     @Override
-    public Optional<Outcome> check(AttestorObservation seen) {
-        return ask(seen.context().orElseThrow(), Optional.empty());
+    public Optional<Outcome> check(Rendered seen) {
+        return ask(seen.context(), Optional.empty());
     }
 
     @Override
-    public Optional<Outcome> beforeRelease(AttestorObservation seen) {
-        return ask(seen.context().orElseThrow(), seen.snapshot().order());
+    public Optional<Outcome> beforeRelease(Ordered seen) {
+        return ask(seen.context(), Optional.of(seen.snapshot().order()));
     }
 
     private Optional<Outcome> ask(ChangeContext context, Optional<Long> releasing) {

@@ -4,14 +4,17 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.approval.Ballot;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.core.flow.ApplyRun;
+import dev.holdpoint.core.flow.AttestSnapshot;
+import dev.holdpoint.core.flow.AttestSnapshot.OpenRound;
 import dev.holdpoint.core.flow.BallotView;
 import dev.holdpoint.core.flow.Basis;
+import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.RoundView;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.SourceStatus;
+import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Rejection;
 import dev.holdpoint.ports.Stalled;
@@ -59,107 +62,110 @@ final class BallotObserver {
                         .map(plan -> () -> ports.plans().bytes(plan)));
     }
 
-    AttestorObservation attested(ChangeContext context, AttestFacts facts, Optional<InfrastructurePlan> plan) {
+    AttestorObservation counting(
+            ChangeContext context, OpenRound round, Optional<InfrastructurePlan> found, Optional<Long> order) {
+        if (context.predatesGap() || found.isEmpty()) {
+            String why = context.predatesGap()
+                    ? "the ledger lost entries, which ends this change"
+                    : "the plan of this round is gone";
+            return new AttestorObservation.WithoutPlan(new AttestSnapshot.Uncountable(round, why), context);
+        }
+        InfrastructurePlan plan = found.get();
         ChangeBranch.Found branch = parts.branches().of(context);
-        Optional<ChangeBranch.Standing> standing = branch.standing();
-        if (plan.isPresent() && branch.source() instanceof SourceStatus.Moved moved && moved.byBase()) {
-            facts.basis = Basis.changed(moved.why());
-            return outdated(context, facts, plan.get());
+        if (branch.source() instanceof SourceStatus.Moved moved && moved.byBase()) {
+            return outdated(context, round, plan, moved.why());
         }
-        if (plan.isEmpty() || standing.isEmpty()) {
-            if (plan.isEmpty()) {
-                facts.basis = Basis.changed("the plan of this round is gone");
-            }
-            facts.derived = new PreviewCheck.Gone();
-            return new AttestorObservation(
-                    facts.snapshot(),
-                    context.change(),
-                    Optional.of(context),
-                    standing,
-                    plan,
-                    Optional.empty(),
-                    Optional.empty());
+        if (branch.standing().isEmpty()) {
+            return new AttestorObservation.WithPlan(new AttestSnapshot.BranchGone(round), context, plan);
         }
-        facts.basis = basis(context, plan.get());
-        if (facts.basis.stale().isEmpty()) {
-            // After an upgrade this release derives another review of an open round, which is no cause for an alarm.
-            facts.basis = RoundReader.inputsBasis(context, standing.get(), plan.get());
+        ChangeBranch.Standing standing = branch.standing().get();
+        // After an upgrade this release derives another review of an open round, which is no cause for an alarm.
+        Optional<String> stale = basis(context, plan)
+                .stale()
+                .or(() -> RoundReader.inputsBasis(context, standing, plan).stale())
+                .or(() -> parts.rounds().upstreams(context, plan).stale());
+        if (stale.isPresent()) {
+            return outdated(context, round, plan, stale.get());
         }
-        if (facts.basis.stale().isEmpty()) {
-            facts.basis = parts.rounds().upstreams(context, plan.get());
-        }
-        if (facts.basis.stale().isPresent()) {
-            return outdated(context, facts, plan.get());
-        }
-        Optional<RoundSources> sources = parts.rounds().sources(context, standing.get(), plan.get());
-        facts.render = sources.<Run>map(s -> new Run.Delivered())
-                .orElseGet(() -> parts.reports()
-                        .undelivered(
-                                ports.runs().find(RunKind.RENDER, RunRoles.ATTESTOR, context.uid(), facts.round),
-                                RunKind.RENDER,
-                                context.settings().digest(),
-                                ports.clock().instant()));
-        Optional<Preview> preview = sources.map(s -> parts.rounds().preview(s));
-        Optional<RoundJudge.Counted> votes = Optional.empty();
-        if (preview.isPresent()) {
-            facts.derived = parts.judge().compare(context, standing.get(), plan.get(), preview.get());
-            Instant now = context.history().timeOfNext(ports.clock().instant());
-            Function<ReviewReader.Reading, RoundJudge.Counted> counting = it -> parts.judge()
-                    .count(context, standing.get(), sources.get(), preview.get(), it.reviews(), earlier, now);
-            Optional<RoundJudge.Counted> idle =
-                    reviews.remembered(context, plan.get()).map(counting).filter(it -> decidesNothing(context, it));
-            Optional<ReviewReader.Reading> reading =
-                    idle.isPresent() ? Optional.empty() : Optional.of(reviews.now(context, plan.get()));
-            RoundJudge.Counted count = idle.or(() -> reading.map(counting)).orElseThrow();
-            facts.unrecorded = count.unrecorded(context.history().recorded(context.uid(), facts.round))
-                    .size();
-            int required = preview.get().derived().quorum().required();
-            facts.ballot = count.votes()
-                    .cover()
-                    .<BallotView>map(cover -> new BallotView.Covered(cover.words()))
-                    .orElseGet(() -> view(count, required));
-            facts.others = others(context, count, true);
-            facts.groupHold =
-                    new LazyFact<>(() -> ChangeGroup.flowOf(context, changes).beforeOrder(context.stack()));
-            if (facts.unrecorded == 0
-                    && facts.derived instanceof PreviewCheck.Same
-                    && !(facts.ballot instanceof BallotView.Denied)) {
+        return parts.rounds()
+                .sources(context, standing, plan)
+                .map(sources -> rendered(context, round, standing, sources, order))
+                .orElseGet(() -> unrendered(context, round, plan, standing));
+    }
+
+    private AttestorObservation unrendered(
+            ChangeContext context, OpenRound round, InfrastructurePlan plan, ChangeBranch.Standing standing) {
+        Run render = parts.reports()
+                .undelivered(
+                        ports.runs()
+                                .find(
+                                        RunKind.RENDER,
+                                        RunRoles.ATTESTOR,
+                                        context.uid(),
+                                        AttestorObservation.roundOf(context.change())),
+                        RunKind.RENDER,
+                        context.settings().digest(),
+                        ports.clock().instant());
+        reviews.expect(context);
+        return new AttestorObservation.Unrendered(
+                new AttestSnapshot.Unrendered(round, render), context, plan, standing);
+    }
+
+    private AttestorObservation rendered(
+            ChangeContext context,
+            OpenRound round,
+            ChangeBranch.Standing standing,
+            RoundSources sources,
+            Optional<Long> order) {
+        InfrastructurePlan plan = sources.plan();
+        Preview preview = parts.rounds().preview(sources);
+        PreviewCheck check = parts.judge().compare(context, standing, plan, preview);
+        Instant now = context.history().timeOfNext(ports.clock().instant());
+        Function<ReviewReader.Reading, RoundJudge.Counted> counting =
+                it -> parts.judge().count(context, standing, sources, preview, it.reviews(), earlier, now);
+        Optional<RoundJudge.Counted> idle =
+                reviews.remembered(context, plan).map(counting).filter(it -> decidesNothing(context, it));
+        Optional<ReviewReader.Reading> reading =
+                idle.isPresent() ? Optional.empty() : Optional.of(reviews.now(context, plan));
+        RoundJudge.Counted votes = idle.or(() -> reading.map(counting)).orElseThrow();
+        BallotView ballot = votes.votes()
+                .cover()
+                .<BallotView>map(cover -> new BallotView.Covered(cover.words()))
+                .orElseGet(() -> view(votes, preview.derived().quorum().required()));
+        AttestSnapshot.Count count = count(context, votes, ballot, true);
+        if (check instanceof PreviewCheck.Same) {
+            if (count.unrecorded() == 0 && !(ballot instanceof BallotView.Denied)) {
                 reading.ifPresent(ReviewReader.Reading::demandComplete);
             }
             // A remembered round can get ledger entries later, so it must rest on a fresh read.
-            if (facts.derived instanceof PreviewCheck.Same && !ReadScope.isCached()) {
-                earlier.remember(count.poll());
+            if (!ReadScope.isCached()) {
+                earlier.remember(votes.poll());
             }
-            votes = Optional.of(count);
-        } else {
-            reviews.expect(context);
         }
-        return new AttestorObservation(
-                facts.snapshot(), context.change(), Optional.of(context), standing, plan, preview, votes);
+        LazyFact<Optional<Hold>> groupHold =
+                new LazyFact<>(() -> ChangeGroup.flowOf(context, changes).beforeOrder(context.stack()));
+        return new AttestorObservation.Rendered(
+                new AttestSnapshot.Rendered(round, check, count, order, groupHold),
+                context,
+                plan,
+                standing,
+                preview,
+                votes);
     }
 
-    private AttestorObservation outdated(ChangeContext context, AttestFacts facts, InfrastructurePlan plan) {
-        Optional<RoundJudge.Counted> votes = OutdatedRound.of(context, earlier).map(round -> {
-            ReviewReader.Reading reading =
-                    reviews.remembered(context, plan).orElseGet(() -> reviews.now(context, plan));
-            RoundJudge.Counted count = round.count(
-                    reading.reviews(),
-                    parts.judge().chain(context),
-                    context.history().timeOfNext(ports.clock().instant()));
-            facts.unrecorded = count.unrecorded(context.history().recorded(context.uid(), facts.round))
-                    .size();
-            facts.others = others(context, count, round.isApprovable());
-            facts.ballot = expected(round, count);
-            return count;
-        });
-        return new AttestorObservation(
-                facts.snapshot(),
-                context.change(),
-                Optional.of(context),
-                Optional.empty(),
-                Optional.of(plan),
-                Optional.empty(),
-                votes);
+    private AttestorObservation outdated(ChangeContext context, OpenRound round, InfrastructurePlan plan, String why) {
+        Optional<OutdatedRound> found = OutdatedRound.of(context, earlier);
+        if (found.isEmpty()) {
+            return new AttestorObservation.WithPlan(new AttestSnapshot.Uncountable(round, why), context, plan);
+        }
+        OutdatedRound outdated = found.get();
+        ReviewReader.Reading reading = reviews.remembered(context, plan).orElseGet(() -> reviews.now(context, plan));
+        RoundJudge.Counted votes = outdated.count(
+                reading.reviews(),
+                parts.judge().chain(context),
+                context.history().timeOfNext(ports.clock().instant()));
+        AttestSnapshot.Count count = count(context, votes, expected(outdated, votes), outdated.isApprovable());
+        return new AttestorObservation.Outdated(new AttestSnapshot.Outdated(round, why, count), context, plan, votes);
     }
 
     /** The ballot that the next round will have if its effects are the same. It only decides the change's place in the line. */
@@ -177,31 +183,29 @@ final class BallotObserver {
                 : new BallotView.Pending(0, required);
     }
 
-    private RoundView others(ChangeContext context, RoundJudge.Counted count, boolean approvable) {
-        return new RoundView(
-                count.rejections().named(),
-                count.rejections().any(),
-                approvable,
-                new LazyFact<>(() -> new LinePlaces(changes, ports.clock()).ahead(context)));
+    private AttestSnapshot.Count count(
+            ChangeContext context, RoundJudge.Counted votes, BallotView ballot, boolean approvable) {
+        return new AttestSnapshot.Count(
+                unrecorded(context, votes).size(),
+                ballot,
+                new RoundView(
+                        votes.rejections().named(),
+                        votes.rejections().any(),
+                        approvable,
+                        new LazyFact<>(() -> new LinePlaces(changes, ports.clock()).ahead(context))));
     }
 
-    Optional<RoundJudge.Counted> late(ChangeContext context, InfrastructurePlan plan, AttestFacts facts) {
-        boolean release = isRelease(facts);
+    /** @param release whether this reconcile may name the apply pod in the ledger */
+    RoundJudge.Counted late(ChangeContext context, InfrastructurePlan plan, PlanApproved approved, boolean release) {
         ReviewReader.Reading reading = release ? reviews.now(context, plan) : reviews.ifUpdated(context, plan);
-        Optional<RoundJudge.Counted> late = facts.order
-                .flatMap(order -> context.history().approval(new PlanApproved.Place(context.stack(), order)))
-                .map(approved -> parts.judge()
-                        .late(
-                                context,
-                                approved,
-                                reading.reviews(),
-                                earlier,
-                                context.history().timeOfNext(ports.clock().instant())));
-        facts.unrecorded = late.map(
-                        counted -> counted.unrecorded(context.history().recorded(context.uid(), facts.round))
-                                .size())
-                .orElse(0);
-        if (release && facts.unrecorded == 0) {
+        RoundJudge.Counted late = parts.judge()
+                .late(
+                        context,
+                        approved,
+                        reading.reviews(),
+                        earlier,
+                        context.history().timeOfNext(ports.clock().instant()));
+        if (release && unrecorded(context, late).isEmpty()) {
             reading.demandComplete();
             // The apply pod may read no other stack's state, so this is the last comparison.
             parts.rounds().upstreams(context, plan).stale().ifPresent(why -> {
@@ -211,20 +215,16 @@ final class BallotObserver {
         return late;
     }
 
-    /** Whether this reconcile may name the apply pod in the ledger, which lets it take the lock. */
-    private static boolean isRelease(AttestFacts facts) {
-        return facts.intent.isEmpty()
-                && (facts.apply instanceof ApplyRun.Starting starting
-                        ? starting.hasNode()
-                        : facts.apply instanceof ApplyRun.Started || facts.apply instanceof ApplyRun.Idle);
+    /** The entries that the ledger lacks for the change's current round. */
+    static List<Fact> unrecorded(ChangeContext context, RoundJudge.Counted votes) {
+        return votes.unrecorded(
+                context.history().recorded(context.uid(), AttestorObservation.roundOf(context.change())));
     }
 
     private static boolean decidesNothing(ChangeContext context, RoundJudge.Counted count) {
         return !(count.votes().ballot() instanceof Ballot.Granted)
                 && count.votes().cover().isEmpty()
-                && count.unrecorded(context.history()
-                                .recorded(context.uid(), count.poll().template().round()))
-                        .isEmpty();
+                && unrecorded(context, count).isEmpty();
     }
 
     static boolean isGiven(BallotView ballot) {

@@ -6,6 +6,8 @@ import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.attestor.AttestorObservation.Ordered;
+import dev.holdpoint.attestor.AttestorObservation.Rendered;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.change.ChangeOrigin;
@@ -36,8 +38,8 @@ record BranchRulesHold(Forges forges, Changes changes, Clock clock) implements A
             Kind.CHECK_FAILED, Kind.CHECK_PENDING, Kind.REVIEWS, Kind.CHANGES_REQUESTED, Kind.DRAFT, Kind.UNKNOWN);
 
     @Override
-    public Optional<Outcome> check(AttestorObservation seen) {
-        ChangeContext context = seen.context().orElseThrow();
+    public Optional<Outcome> check(Rendered seen) {
+        ChangeContext context = seen.context();
         return unmet(context, false)
                 .outcome(
                         context.settings().repository().getSpec(), seen.change().getStatus(), clock.instant());
@@ -48,12 +50,12 @@ record BranchRulesHold(Forges forges, Changes changes, Clock clock) implements A
      * become outdated since is updated after the apply.
      */
     @Override
-    public Optional<Outcome> beforeRelease(AttestorObservation seen) {
-        ChangeContext context = seen.context().orElseThrow();
+    public Optional<Outcome> beforeRelease(Ordered seen) {
+        ChangeContext context = seen.context();
         BranchWait wait =
                 unmet(context, true).only(rule -> rule.kind() != Kind.OUTDATED || !MergeRules.forgeMerges(context));
-        boolean blocking = context.history().lastOrder(context.stack())
-                > seen.snapshot().order().orElseThrow();
+        boolean blocking =
+                context.history().lastOrder(context.stack()) > seen.snapshot().order();
         return blocking && wait.unmet().stream().anyMatch(rule -> rule.kind() != Kind.UNKNOWN)
                 ? Optional.of(Outcome.status(status -> giveWay(status, wait)))
                 : wait.outcome(

@@ -27,7 +27,7 @@ import java.util.Optional;
 final class EndEntries {
     private EndEntries() {}
 
-    static ChangeEnded fact(ChangeContext context, AttestSnapshot seen) {
+    static ChangeEnded fact(ChangeContext context, AttestSnapshot.Ended seen) {
         ChangeStatus status = context.change().getStatus();
         ChangeEnded.End end = ChangeEnded.End.ofPhase(status.phase.name())
                 .orElseThrow(() -> new IllegalStateException(status.phase + " is no end"));

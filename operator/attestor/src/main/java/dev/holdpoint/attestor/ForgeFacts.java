@@ -1,5 +1,6 @@
 package dev.holdpoint.attestor;
 
+import dev.holdpoint.attestor.AttestorObservation.InContext;
 import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.ports.Concurrently;
@@ -13,14 +14,14 @@ import java.util.Optional;
 
 /** The facts about a pull request that a ledger step is about to read. They are requested together, and decide nothing here. */
 record ForgeFacts(long number, boolean reviews, boolean pushes, boolean rules, boolean comments) {
-    static Optional<ForgeFacts> of(AttestorObservation seen, AttestStep.Append step) {
-        ChangeContext context = seen.context().orElseThrow();
+    static Optional<ForgeFacts> of(InContext seen, AttestStep.Append step) {
+        ChangeContext context = seen.context();
         boolean release = step instanceof AttestStep.PushIntent;
         boolean votes = step instanceof AttestStep.RecordVotes;
         // An order that is held, for example by a window, is tried again without reading its rules.
         boolean rules = release
                 || (votes
-                        && seen.snapshot().stage() == FlowPhase.AWAITING_APPROVAL
+                        && seen.snapshot().phase() == FlowPhase.AWAITING_APPROVAL
                         && !ChangeGroup.isMember(seen.change()));
         return Optional.ofNullable(seen.change().getStatus().pullRequest)
                 .map(pull -> pull.number)

@@ -1,11 +1,16 @@
 package dev.holdpoint.attestor;
 
+import dev.holdpoint.attestor.AttestorObservation.Counted;
+import dev.holdpoint.attestor.AttestorObservation.InContext;
+import dev.holdpoint.attestor.AttestorObservation.Ordered;
+import dev.holdpoint.attestor.AttestorObservation.Rendered;
 import dev.holdpoint.core.approval.Approval;
 import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Ballot;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.AttestFlow;
+import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.WaitReason;
@@ -60,15 +65,15 @@ final class LedgerSteps {
         this.holds = holds;
     }
 
-    Outcome perform(AttestStep.Append step, AttestorObservation seen, LedgerBatch batch) {
-        ChangeContext context = seen.context().orElseThrow();
-        int round = seen.snapshot().round();
+    Outcome perform(AttestStep.Append step, InContext seen, LedgerBatch batch) {
+        ChangeContext context = seen.context();
+
         return switch (step) {
             case AttestStep.RecordVotes votes -> recordVotes(seen, batch);
-            case AttestStep.NumberOrder number -> numberOrder(seen, batch);
+            case AttestStep.NumberOrder number -> numberOrder(seen.as(Rendered.class), batch);
             case AttestStep.PushIntent(var order, var pod) ->
                 holds.stream()
-                        .flatMap(hold -> hold.beforeRelease(seen).stream())
+                        .flatMap(hold -> hold.beforeRelease(seen.as(Ordered.class)).stream())
                         .findFirst()
                         .orElseGet(() -> append(
                                 batch,
@@ -77,8 +82,8 @@ final class LedgerSteps {
                                 List.of(new PodIntended(new PlanApproved.Place(context.stack(), order), pod))));
             case AttestStep.RecordStop stop -> recordStop(context, batch);
             case AttestStep.RecordRefusal refusal ->
-                append(batch, context, now(), List.of(RefusalEntries.fact(context, round)));
-            case AttestStep.RecordEnd end -> recordEnd(seen, batch);
+                append(batch, context, now(), List.of(RefusalEntries.fact(context, seen.round())));
+            case AttestStep.RecordEnd end -> recordEnd(context, (AttestSnapshot.Ended) seen.snapshot(), batch);
         };
     }
 
@@ -89,18 +94,19 @@ final class LedgerSteps {
     }
 
     /** Records the round's new votes. If they complete the quorum and nothing delays the order, it goes into the same push. */
-    private Outcome recordVotes(AttestorObservation seen, LedgerBatch batch) {
-        ChangeContext context = seen.context().orElseThrow();
-        List<Fact> votes = seen.votes()
-                .orElseThrow()
-                .unrecorded(context.history()
-                        .recorded(context.uid(), seen.snapshot().round()));
+    private Outcome recordVotes(InContext seen, LedgerBatch batch) {
+        ChangeContext context = seen.context();
+        List<Fact> votes = BallotObserver.unrecorded(
+                context,
+                seen instanceof Ordered ordered
+                        ? ordered.late().orElseThrow()
+                        : seen.as(Counted.class).votes());
         append(batch, context, now(), RoundScopes.toRecord(context, votes));
-        if (seen.snapshot().stage() == FlowPhase.AWAITING_APPROVAL
+        if (seen.snapshot().phase() == FlowPhase.AWAITING_APPROVAL
                 && votes.stream().allMatch(LedgerSteps::approves)) {
             AttestorObservation next = observer.apply(batch.after(context));
             if (AttestFlow.decide(next.snapshot()).step() instanceof AttestStep.NumberOrder) {
-                numberOrder(next, batch);
+                numberOrder(next.as(Rendered.class), batch);
             }
         }
         return Outcome.DONE;
@@ -114,18 +120,18 @@ final class LedgerSteps {
                         && !seen.review().dismissed();
     }
 
-    private Outcome numberOrder(AttestorObservation seen, LedgerBatch batch) {
+    private Outcome numberOrder(Rendered seen, LedgerBatch batch) {
         return delay(seen).orElseGet(() -> {
             Instant now = now();
             return order(seen, now)
-                    .map(order -> append(batch, seen.context().orElseThrow(), now, List.of(order)))
+                    .map(order -> append(batch, seen.context(), now, List.of(order)))
                     .orElse(Outcome.DONE);
         });
     }
 
     /** The first reason not to number the order. Later holds are not checked, because a check may start a backup. */
-    private Optional<Outcome> delay(AttestorObservation seen) {
-        ChangeContext context = seen.context().orElseThrow();
+    private Optional<Outcome> delay(Rendered seen) {
+        ChangeContext context = seen.context();
         return closed(context)
                 .or(() -> holds.stream()
                         .flatMap(hold -> hold.check(seen).stream())
@@ -160,9 +166,9 @@ final class LedgerSteps {
     }
 
     /** Empty if the plan is not approved after all. */
-    private Optional<Fact> order(AttestorObservation seen, Instant now) {
-        ChangeContext context = seen.context().orElseThrow();
-        RoundJudge.Counted counted = seen.votes().orElseThrow();
+    private Optional<Fact> order(Rendered seen, Instant now) {
+        ChangeContext context = seen.context();
+        RoundJudge.Counted counted = seen.votes();
         Optional<Ballot.Granted> granted = counted.votes().ballot().granted();
         if (granted.isEmpty()) {
             return Optional.empty();
@@ -175,10 +181,9 @@ final class LedgerSteps {
                         Approval.of(granted.get()),
                         counted.poll(),
                         order,
-                        seen.preview().orElseThrow().derived().review(),
+                        seen.preview().derived().review(),
                         cover)
                 .with(seen.preview()
-                        .orElseThrow()
                         .derived()
                         .effects()
                         .with(
@@ -193,15 +198,14 @@ final class LedgerSteps {
         return cover.isPresent() && !written.isBefore(cover.get().until()) ? Optional.empty() : Optional.of(approved);
     }
 
-    private Outcome recordEnd(AttestorObservation seen, LedgerBatch batch) {
-        ChangeContext context = seen.context().orElseThrow();
+    private Outcome recordEnd(ChangeContext context, AttestSnapshot.Ended seen, LedgerBatch batch) {
         ports.runs().discard(context.uid());
         Instant now = now();
-        List<Fact> facts = new ArrayList<>(ending.decisions(
-                context, seen.snapshot().stage(), context.history().timeOfNext(now)));
+        List<Fact> facts = new ArrayList<>(
+                ending.decisions(context, seen.phase(), context.history().timeOfNext(now)));
         facts.addAll(
                 ending.lifts(facts.isEmpty() ? context : context.with(Chain.expecting(context.history(), now, facts))));
-        facts.add(EndEntries.fact(context, seen.snapshot()));
+        facts.add(EndEntries.fact(context, seen));
         return append(batch, context, now, facts);
     }
 

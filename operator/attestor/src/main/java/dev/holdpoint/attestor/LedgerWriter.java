@@ -2,6 +2,7 @@ package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.attestor.AttestorObservation.InContext;
 import dev.holdpoint.core.flow.AttestFlow;
 import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.flow.AttestStep;
@@ -115,23 +116,24 @@ final class LedgerWriter {
         return inVain.get(uid(change)).orElse(false);
     }
 
-    Duration submit(AttestorObservation seen, AttestStep.Append step) {
-        ChangeContext context = seen.context().orElseThrow();
+    Duration submit(InContext seen, AttestStep.Append step) {
+        ChangeContext context = seen.context();
         AttestSnapshot snapshot = seen.snapshot();
         ChangeRepository repository = context.settings().repository();
         due.put(
                 context.uid(),
                 new Due(
                         step,
-                        snapshot.unrecorded(),
-                        snapshot.stage(),
-                        snapshot.round(),
+                        unrecorded(snapshot),
+                        snapshot.phase(),
+                        seen.round(),
                         repository,
                         ForgeFacts.of(seen, step),
                         false));
         // Nobody waits for the record of a refusal, nor of an end that had no order.
         boolean unhurried = step instanceof AttestStep.RecordRefusal
-                || (step instanceof AttestStep.RecordEnd && snapshot.order().isEmpty());
+                || (snapshot instanceof AttestSnapshot.Ended ended
+                        && ended.order().isEmpty());
         return batches.submit(repository.getMetadata().getName(), seen.change(), !unhurried);
     }
 
@@ -206,9 +208,16 @@ final class LedgerWriter {
     private Duration take(AttestorObservation seen, Due own, LedgerBatch batch) {
         FlowDecision<AttestStep> decision = AttestFlow.decide(seen.snapshot());
         // A further approval may be newer than the read of Git, and would bring the order with it.
-        boolean same = decision.step().equals(own.step()) && seen.snapshot().unrecorded() == own.votes();
-        Outcome outcome = same ? parts.steps().perform(own.step(), seen, batch) : Outcome.DONE;
+        boolean same = decision.step().equals(own.step()) && unrecorded(seen.snapshot()) == own.votes();
+        Outcome outcome = same ? parts.steps().perform(own.step(), seen.as(InContext.class), batch) : Outcome.DONE;
         return outcome.equals(Outcome.DONE) ? RequeueIntervals.AT_ONCE : reporter.held(seen, decision, outcome);
+    }
+
+    private static int unrecorded(AttestSnapshot snapshot) {
+        if (snapshot instanceof AttestSnapshot.Counted counted) {
+            return counted.count().unrecorded();
+        }
+        return snapshot instanceof AttestSnapshot.Ordered ordered ? ordered.unrecorded() : 0;
     }
 
     /** Each stack remembers the new head, so that a ledger that was rolled back is noticed. */

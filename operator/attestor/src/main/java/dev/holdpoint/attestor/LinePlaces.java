@@ -3,6 +3,8 @@ package dev.holdpoint.attestor;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.LineStatus;
+import dev.holdpoint.attestor.AttestorObservation.Counted;
+import dev.holdpoint.attestor.AttestorObservation.Rendered;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.flow.AttestStep;
@@ -36,18 +38,19 @@ record LinePlaces(Changes changes, Clock clock) {
     /** @param next who must act after this step */
     void write(ChangeStatus status, AttestorObservation seen, AttestStep step, Outcome outcome, Actor next) {
         AttestSnapshot snapshot = seen.snapshot();
-        if (snapshot.stage() == FlowPhase.APPROVED || snapshot.stage() == FlowPhase.APPLYING) {
+        if (snapshot.phase() == FlowPhase.APPROVED || snapshot.phase() == FlowPhase.APPLYING) {
             if (status.line != null) {
                 delay(status.line, outcome.trouble().isPresent(), Duration.ZERO);
             }
-        } else if (seen.votes().isPresent() && snapshot.unrecorded() == 0) {
-            status.line = BallotObserver.isGiven(snapshot.ballot()) ? place(status, seen, step, outcome, next) : null;
+        } else if (seen instanceof Counted counted && counted.snapshot().count().unrecorded() == 0) {
+            status.line = BallotObserver.isGiven(counted.snapshot().count().ballot())
+                    ? place(status, counted, step, outcome, next)
+                    : null;
         }
     }
 
-    private LineStatus place(
-            ChangeStatus status, AttestorObservation seen, AttestStep step, Outcome outcome, Actor next) {
-        ChangeContext context = seen.context().orElseThrow();
+    private LineStatus place(ChangeStatus status, Counted seen, AttestStep step, Outcome outcome, Actor next) {
+        ChangeContext context = seen.context();
         LineStatus line = Objects.requireNonNullElseGet(status.line, LineStatus::new);
         Duration grace = line.since != null && next == Actor.HOLDPOINT ? LinePlace.SHORT_DELAY : Duration.ZERO;
         line.approvedAt = Objects.requireNonNullElse(line.approvedAt, now().toString());
@@ -65,7 +68,7 @@ record LinePlaces(Changes changes, Clock clock) {
                         .orElseThrow()
                         .toString();
         // The reasons for a delay are checked only for a current plan that is first in line.
-        if (seen.snapshot().basis().stale().isEmpty() && !(step instanceof AttestStep.AwaitLine)) {
+        if (seen instanceof Rendered && !(step instanceof AttestStep.AwaitLine)) {
             delay(
                     line,
                     line.since != null

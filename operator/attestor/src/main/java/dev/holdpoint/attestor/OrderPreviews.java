@@ -1,6 +1,7 @@
 package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.InfrastructurePlan;
+import dev.holdpoint.attestor.AttestorObservation.Ordered;
 import dev.holdpoint.core.flow.AttestFlow;
 import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.core.flow.FlowDecision;
@@ -28,9 +29,9 @@ record OrderPreviews(Ports ports, AttestorDependencies parts) {
      *
      * @throws Stalled if the result is not the published review
      */
-    Optional<Preview> find(AttestorObservation seen) {
-        ChangeContext context = seen.context().orElseThrow();
-        InfrastructurePlan plan = seen.plan().orElseThrow();
+    Optional<Preview> find(Ordered seen) {
+        ChangeContext context = seen.context();
+        InfrastructurePlan plan = seen.plan();
         ChangeBranch.Standing standing = parts.branches().of(context).standing().orElseThrow(OrderPreviews::outdated);
         Optional<Preview> preview =
                 parts.rounds().sources(context, standing, plan).map(parts.rounds()::preview);
@@ -47,17 +48,12 @@ record OrderPreviews(Ports ports, AttestorDependencies parts) {
     }
 
     /** Starts a render run unless one is under way, and returns the reason to wait. */
-    Outcome render(AttestorObservation seen) {
-        ChangeContext context = seen.context().orElseThrow();
+    Outcome render(Ordered seen) {
+        ChangeContext context = seen.context();
         Instant now = ports.clock().instant();
         FlowDecision<AttestStep> decision = AttestFlow.rendering(parts.reports()
                 .undelivered(
-                        ports.runs()
-                                .find(
-                                        RunKind.RENDER,
-                                        RunRoles.ATTESTOR,
-                                        context.uid(),
-                                        seen.snapshot().round()),
+                        ports.runs().find(RunKind.RENDER, RunRoles.ATTESTOR, context.uid(), seen.round()),
                         RunKind.RENDER,
                         context.settings().digest(),
                         now));

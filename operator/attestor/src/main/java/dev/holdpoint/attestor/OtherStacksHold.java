@@ -1,5 +1,7 @@
 package dev.holdpoint.attestor;
 
+import dev.holdpoint.attestor.AttestorObservation.Ordered;
+import dev.holdpoint.attestor.AttestorObservation.Rendered;
 import dev.holdpoint.core.approval.Vote;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.Hold;
@@ -38,31 +40,28 @@ final class OtherStacksHold implements ApplyHold {
     }
 
     @Override
-    public Optional<Outcome> check(AttestorObservation seen) {
+    public Optional<Outcome> check(Rendered seen) {
         return held(
-                seen.context().orElseThrow(),
-                HeldElsewhere.PlanReach.of(seen.preview().orElseThrow()),
-                seen.votes().flatMap(it -> it.votes().ballot().granted()).stream()
+                seen.context(),
+                HeldElsewhere.PlanReach.of(seen.preview()),
+                seen.votes().votes().ballot().granted().stream()
                         .flatMap(it -> it.votes().stream())
                         .map(Vote::person)
                         .toList());
     }
 
     @Override
-    public PlanApproved withEvidence(AttestorObservation seen, PlanApproved approved) {
-        ChangeContext context = seen.context().orElseThrow();
+    public PlanApproved withEvidence(Rendered seen, PlanApproved approved) {
+        ChangeContext context = seen.context();
         ordered.keySet().removeIf(context.history()::ended);
-        ordered.put(context.uid(), HeldElsewhere.PlanReach.of(seen.preview().orElseThrow()));
+        ordered.put(context.uid(), HeldElsewhere.PlanReach.of(seen.preview()));
         return approved;
     }
 
     @Override
-    public Optional<Outcome> beforeRelease(AttestorObservation seen) {
-        ChangeContext context = seen.context().orElseThrow();
-        PlanApproved order = context.history()
-                .approval(new PlanApproved.Place(
-                        context.stack(), seen.snapshot().order().orElseThrow()))
-                .orElseThrow();
+    public Optional<Outcome> beforeRelease(Ordered seen) {
+        ChangeContext context = seen.context();
+        PlanApproved order = seen.approved();
         if (!ordered.containsKey(context.uid())) {
             if (!elsewhere.mayObject(context, mayImport(context, order))) {
                 return Optional.empty();

@@ -1,17 +1,17 @@
 package dev.holdpoint.attestor;
 
+import dev.holdpoint.attestor.AttestorObservation.Rendered;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.RequeueIntervals;
-import dev.holdpoint.reconcile.context.ChangeContext;
 import java.time.Clock;
 import java.util.Optional;
 
 /** Holds approved plans while a person has paused their stack's applies. The ledger entry that resumes them wakes the changes. */
 record PauseHold(Clock clock) implements ApplyHold {
     @Override
-    public Optional<Outcome> check(AttestorObservation seen) {
+    public Optional<Outcome> check(Rendered seen) {
         return seen.context()
-                .flatMap(ChangeContext::pause)
+                .pause()
                 .map(pause -> Outcome.awaits(pause, clock.instant().plus(RequeueIntervals.IDLE)));
     }
 }

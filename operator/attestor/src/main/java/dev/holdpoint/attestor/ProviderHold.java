@@ -1,6 +1,9 @@
 package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.attestor.AttestorObservation.OnBranch;
+import dev.holdpoint.attestor.AttestorObservation.Rendered;
+import dev.holdpoint.attestor.AttestorObservation.Unrendered;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.Person;
 import dev.holdpoint.core.approval.PlanAllowance;
@@ -33,23 +36,24 @@ record ProviderHold(Forges forges, Clock clock) implements ApplyHold {
     private static final Duration RECHECK = Duration.ofSeconds(30);
 
     @Override
-    public Optional<Outcome> beforeRender(AttestorObservation seen) {
-        return RoundJudge.lockProblem(
-                        seen.context().orElseThrow(),
-                        seen.standing().orElseThrow(),
-                        seen.plan().orElseThrow())
+    public Optional<Outcome> beforeRender(Unrendered seen) {
+        return RoundJudge.lockProblem(seen.context(), seen.standing(), seen.plan())
                 .map(problem -> Outcome.alarm(problem + "; do not approve it, and withdraw the change"))
-                .or(() -> check(seen));
+                .or(() -> missingPermission(seen));
     }
 
     @Override
-    public Optional<Outcome> check(AttestorObservation seen) {
+    public Optional<Outcome> check(Rendered seen) {
+        return missingPermission(seen);
+    }
+
+    private Optional<Outcome> missingPermission(OnBranch seen) {
         List<String> sources = sources(seen);
         if (sources.isEmpty() || permission(seen).isPresent()) {
             return Optional.empty();
         }
         String name = ChangeIds.of(seen.change()).toString();
-        String command = CommandText.allow(name, seen.standing().orElseThrow().changeCommit());
+        String command = CommandText.allow(name, seen.standing().changeCommit());
         return Optional.of(Outcome.awaits(
                 new Hold(
                         "the attestor finds no valid permission for the provider " + String.join(", ", sources)
@@ -61,7 +65,7 @@ record ProviderHold(Forges forges, Clock clock) implements ApplyHold {
     }
 
     @Override
-    public PlanApproved withEvidence(AttestorObservation seen, PlanApproved approved) {
+    public PlanApproved withEvidence(Rendered seen, PlanApproved approved) {
         return sources(seen).isEmpty()
                 ? approved
                 : approved.with(permission(seen)
@@ -69,13 +73,13 @@ record ProviderHold(Forges forges, Clock clock) implements ApplyHold {
                                 new Unavailable("the permission was removed while the order was being numbered")));
     }
 
-    private static List<String> sources(AttestorObservation seen) {
-        return seen.standing().orElseThrow().newProviders(seen.context().orElseThrow());
+    private static List<String> sources(OnBranch seen) {
+        return seen.standing().newProviders(seen.context());
     }
 
-    private Optional<ProviderPermission> permission(AttestorObservation seen) {
-        ChangeContext context = seen.context().orElseThrow();
-        ChangeBranch.Standing standing = seen.standing().orElseThrow();
+    private Optional<ProviderPermission> permission(OnBranch seen) {
+        ChangeContext context = seen.context();
+        ChangeBranch.Standing standing = seen.standing();
         return KeptPermissions.allowances(context, standing, clock.instant()).stream()
                 .flatMap(one -> byTag(context, one, sources(seen))
                         .or(() -> byComment(context, one, sources(seen)))

@@ -4,6 +4,9 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.RecoveryPointStatus;
 import dev.holdpoint.api.RecoveryPointsSpec;
+import dev.holdpoint.attestor.AttestorObservation.Ordered;
+import dev.holdpoint.attestor.AttestorObservation.Planned;
+import dev.holdpoint.attestor.AttestorObservation.Rendered;
 import dev.holdpoint.core.apply.RecoveryChoice;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.PreviewCheck;
@@ -15,6 +18,7 @@ import dev.holdpoint.core.verdict.dataloss.RecoveryNeeds;
 import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.PrunedItemStore;
+import dev.holdpoint.reconcile.context.ChangeContext;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,7 +57,7 @@ record RecoveryPointHold(RecoveryPointLookups lookups, Clock clock, Consumer<Inf
     }
 
     @Override
-    public Optional<Outcome> check(AttestorObservation seen) {
+    public Optional<Outcome> check(Rendered seen) {
         RecoveryNeeds needs = needs(seen);
         if (needs.resources().isEmpty()) {
             return Optional.empty();
@@ -64,7 +68,7 @@ record RecoveryPointHold(RecoveryPointLookups lookups, Clock clock, Consumer<Inf
     }
 
     @Override
-    public PlanApproved withEvidence(AttestorObservation seen, PlanApproved approved) {
+    public PlanApproved withEvidence(Rendered seen, PlanApproved approved) {
         return needs(seen).resources().isEmpty()
                 ? approved
                 : approved.withRecovery(evidence(seen)
@@ -72,21 +76,21 @@ record RecoveryPointHold(RecoveryPointLookups lookups, Clock clock, Consumer<Inf
     }
 
     /** Empty unless a fresh answer has a recent recovery point for every resource. */
-    private Optional<List<RecoveryEvidence>> evidence(AttestorObservation seen) {
+    private Optional<List<RecoveryEvidence>> evidence(Planned seen) {
         return complete(seen, Stage.ORDER)
                 .filter(all -> all.stream()
                         .allMatch(it -> RecoveryChoice.isRecent(it.taken(), maxAge(seen), clock.instant())));
     }
 
-    private Optional<List<RecoveryEvidence>> complete(AttestorObservation seen, Stage stage) {
+    private Optional<List<RecoveryEvidence>> complete(Planned seen, Stage stage) {
         return lookups.within(key(seen, stage), FRESH)
                 .filter(all -> all.stream().allMatch(it -> it.evidence().isPresent()))
                 .map(all -> all.stream().flatMap(it -> it.evidence().stream()).toList());
     }
 
     @Override
-    public Optional<Outcome> beforeRelease(AttestorObservation seen) {
-        List<RecoveryEvidence> recorded = recorded(seen);
+    public Optional<Outcome> beforeRelease(Ordered seen) {
+        List<RecoveryEvidence> recorded = seen.approved().recovery();
         if (recorded.isEmpty()) {
             return Optional.empty();
         }
@@ -124,12 +128,12 @@ record RecoveryPointHold(RecoveryPointLookups lookups, Clock clock, Consumer<Inf
                 NOT_RELEASED + ": " + why + "; the change will fail with nothing applied, so open a new one"));
     }
 
-    private Optional<DataResource> remembered(AttestorObservation seen, int index) {
+    private Optional<DataResource> remembered(Planned seen, int index) {
         return lookups.latest(key(seen, Stage.ORDER)).map(all -> all.get(index).resource());
     }
 
     /** Names the first resource that needs a person, or else the first that is waited for. */
-    private Outcome waiting(AttestorObservation seen, Stage stage, String what) {
+    private Outcome waiting(Planned seen, Stage stage, String what) {
         Optional<RecoveryResult> first = lookups.latest(key(seen, stage)).stream()
                 .flatMap(List::stream)
                 .filter(it -> it.evidence().isEmpty())
@@ -142,23 +146,24 @@ record RecoveryPointHold(RecoveryPointLookups lookups, Clock clock, Consumer<Inf
     }
 
     @Override
-    public void report(AttestorObservation seen, ChangeStatus status) {
-        int round = seen.snapshot().round();
+    public void report(Planned seen, ChangeStatus status) {
+        int round = seen.round();
         List<RecoveryEvidence> recorded = recorded(seen);
         if (!recorded.isEmpty()) {
             status.recoveryPoints = lookups.latest(key(seen, Stage.RELEASE))
                     .map(all -> listed(all.stream().map(it -> it.status(round))))
                     .orElseGet(() -> listed(recorded.stream().map(it -> RecoveryResult.status(round, it))));
-        } else if (seen.snapshot().stage() == FlowPhase.AWAITING_APPROVAL
-                && seen.snapshot().derived() instanceof PreviewCheck.Same) {
-            status.recoveryPoints = inReview(seen)
+        } else if (seen instanceof Rendered rendered
+                && rendered.snapshot().phase() == FlowPhase.AWAITING_APPROVAL
+                && rendered.snapshot().preview() instanceof PreviewCheck.Same) {
+            status.recoveryPoints = inReview(rendered)
                     .map(all -> listed(all.stream().map(it -> it.status(round))))
                     .orElse(null);
         }
     }
 
     /** Looks without taking anything, so that approvers see which recovery points exist. */
-    private Optional<List<RecoveryResult>> inReview(AttestorObservation seen) {
+    private Optional<List<RecoveryResult>> inReview(Rendered seen) {
         RecoveryNeeds needs = needs(seen);
         if (needs.resources().isEmpty()) {
             return Optional.empty();
@@ -174,43 +179,41 @@ record RecoveryPointHold(RecoveryPointLookups lookups, Clock clock, Consumer<Inf
         return all.limit(MAX_REPORTED).toList();
     }
 
-    private void refresh(
-            AttestorObservation seen, Stage stage, Duration interval, Supplier<List<RecoveryResult>> lookup) {
+    private void refresh(Planned seen, Stage stage, Duration interval, Supplier<List<RecoveryResult>> lookup) {
         InfrastructureChange change = PrunedItemStore.of(seen.change());
         lookups.refresh(key(seen, stage), interval, lookup, () -> wake.accept(change));
     }
 
-    private RecoveryPointSearch search(AttestorObservation seen) {
+    private RecoveryPointSearch search(Planned seen) {
         return new RecoveryPointSearch(lookups, spec(seen).orElseThrow(), round(seen), clock);
     }
 
-    private static RecoveryNeeds needs(AttestorObservation seen) {
-        return seen.preview().orElseThrow().derived().recovery();
+    private static RecoveryNeeds needs(Rendered seen) {
+        return seen.preview().derived().recovery();
     }
 
-    private static List<RecoveryEvidence> recorded(AttestorObservation seen) {
-        return seen.context()
-                .flatMap(context -> seen.snapshot()
-                        .order()
-                        .flatMap(order -> context.history().approval(new PlanApproved.Place(context.stack(), order))))
+    private static List<RecoveryEvidence> recorded(Planned seen) {
+        ChangeContext context = seen.context();
+        return context.history()
+                .order(context.uid(), seen.round(), seen.planDigest())
+                .flatMap(order -> context.history().approval(new PlanApproved.Place(context.stack(), order)))
                 .map(PlanApproved::recovery)
                 .orElse(List.of());
     }
 
-    private static Optional<RecoveryPointsSpec> spec(AttestorObservation seen) {
-        return seen.context().map(context -> context.settings().stack().getSpec().recoveryPoints);
+    private static Optional<RecoveryPointsSpec> spec(Planned seen) {
+        return Optional.ofNullable(seen.context().settings().stack().getSpec().recoveryPoints);
     }
 
-    private static Duration maxAge(AttestorObservation seen) {
+    private static Duration maxAge(Planned seen) {
         return Duration.ofHours(spec(seen).orElseThrow().maxAgeHours);
     }
 
-    private static String round(AttestorObservation seen) {
-        return seen.change().getMetadata().getUid() + "/" + seen.snapshot().round();
+    private static String round(Planned seen) {
+        return seen.change().getMetadata().getUid() + "/" + seen.round();
     }
 
-    private static String key(AttestorObservation seen, Stage stage) {
-        return round(seen) + "/" + stage + "/"
-                + seen.plan().map(plan -> plan.getSpec().digest).orElse("");
+    private static String key(Planned seen, Stage stage) {
+        return round(seen) + "/" + stage + "/" + seen.plan().getSpec().digest;
     }
 }

@@ -1,6 +1,8 @@
 package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.attestor.AttestorObservation.Ordered;
+import dev.holdpoint.attestor.AttestorObservation.Rendered;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.change.ChangeId;
@@ -32,8 +34,11 @@ record RejectionHold(Changes changes, RoundJudge judge, ReviewReader reviews, Cl
     private static final Duration RECHECK = Duration.ofSeconds(5);
 
     @Override
-    public Optional<Outcome> check(AttestorObservation seen) {
-        ChangeContext context = seen.context().orElseThrow();
+    public Optional<Outcome> check(Rendered seen) {
+        return unrecorded(seen.context());
+    }
+
+    private Optional<Outcome> unrecorded(ChangeContext context) {
         List<InfrastructureChange> others = Stream.concat(
                         ChangeGroup.of(context.change(), changes).changes().stream(),
                         judge.chain(context).changes().stream()
@@ -57,10 +62,10 @@ record RejectionHold(Changes changes, RoundJudge judge, ReviewReader reviews, Cl
     }
 
     @Override
-    public Optional<Outcome> beforeRelease(AttestorObservation seen) {
+    public Optional<Outcome> beforeRelease(Ordered seen) {
         Optional<Long> own = ChangeGroup.pullRequest(seen.change());
         // The apply pod stops for a rejection of its own pull request, and knows no earlier revision beyond it.
-        return seen.votes().stream()
+        return seen.late().stream()
                 .flatMap(count -> count.rejections().named().stream())
                 .filter(it -> it.blocks()
                         && !it.poll()
@@ -77,7 +82,7 @@ record RejectionHold(Changes changes, RoundJudge judge, ReviewReader reviews, Cl
                                 Actor.REQUESTER,
                                 WaitReason.REJECTION),
                         clock.instant().plus(RECHECK)))
-                .or(() -> check(seen));
+                .or(() -> unrecorded(seen.context()));
     }
 
     /** A change records a late tag only at its end, which for an applied stack waits for the others. */

@@ -1,6 +1,7 @@
 package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.RejectionStatus;
+import dev.holdpoint.attestor.AttestorObservation.Counted;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.RoundScope;
@@ -25,21 +26,21 @@ final class RejectionReport {
     private RejectionReport() {}
 
     /** Those that block come first. Of one person's rejections of one stack, only the last is listed. */
-    static List<RejectionStatus> of(AttestorObservation seen) {
+    static List<RejectionStatus> of(Counted seen) {
         Set<List<Object>> listed = new HashSet<>();
-        return seen.snapshot().others().rejections().reversed().stream()
+        return seen.snapshot().count().others().rejections().reversed().stream()
                 .filter(it ->
                         listed.add(List.of(it.person(), it.poll().stack(), it.effect(), it.signed(), it.pullRequest())))
                 .sorted(Comparator.comparing(Rejection::effect)
                         .thenComparing(it -> !it.poll().stack().equals(ChangeGroup.stack(seen.change()))))
                 .limit(MAX_REJECTIONS)
-                .map(it -> status(it, seen.context().orElseThrow(), seen.votes().orElseThrow()))
+                .map(it -> status(it, seen.context(), seen.votes()))
                 .toList();
     }
 
     /** Names the rejections of other revisions and changes, as the end of the change's message. */
-    static String ofOtherRounds(AttestorObservation seen) {
-        return BallotObserver.isGiven(seen.snapshot().ballot())
+    static String ofOtherRounds(Counted seen) {
+        return BallotObserver.isGiven(seen.snapshot().count().ballot())
                 ? ""
                 : of(seen).stream()
                         .filter(it -> it.revised != null || !it.blocks)

@@ -4,6 +4,7 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StagingState;
+import dev.holdpoint.attestor.AttestorObservation.Rendered;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.approval.StagingSkip;
@@ -35,10 +36,9 @@ record StagingCheck(Parsed<Comparison> comparison, SortedMap<String, SignedTag> 
     /** @param applies of the staging stack, oldest first */
     record Comparison(StagingInputs inputs, List<StackApply> applies, StagingGate gate) {}
 
-    /** @param seen has a preview and its votes */
-    static StagingCheck of(AttestorObservation seen, Changes changes, Instant now) {
-        ChangeContext context = seen.context().orElseThrow();
-        VoteContext poll = seen.votes().orElseThrow().poll();
+    static StagingCheck of(Rendered seen, Changes changes, Instant now) {
+        ChangeContext context = seen.context();
+        VoteContext poll = seen.votes().poll();
         StagingSkip rule = new StagingSkip(poll, context.settings().roster());
         SortedMap<String, SignedTag> skips = new TreeMap<>();
         List<String> ignored = new ArrayList<>();
@@ -51,16 +51,15 @@ record StagingCheck(Parsed<Comparison> comparison, SortedMap<String, SignedTag> 
         return new StagingCheck(compare(seen, changes, now), skips, ignored);
     }
 
-    private static Parsed<Comparison> compare(AttestorObservation seen, Changes changes, Instant now) {
-        ChangeContext context = seen.context().orElseThrow();
+    private static Parsed<Comparison> compare(Rendered seen, Changes changes, Instant now) {
+        ChangeContext context = seen.context();
         StackSpec stack = context.settings().stack().getSpec();
         List<Proven> ledger = context.history().proven();
         Optional<String> problem = new StagingSettings(ledger).problem(context.stack(), stack);
         if (problem.isPresent()) {
             return new Parsed.Bad<>(problem.get());
         }
-        StagingInputs inputs = StagingInputs.of(
-                context, seen.standing().orElseThrow(), seen.plan().orElseThrow(), ledger);
+        StagingInputs inputs = StagingInputs.of(context, seen.standing(), seen.plan(), ledger);
         List<StackApply> applies = new ArrayList<>(StackApply.of(ledger, stack.staging.stack));
         applies.replaceAll(it -> it.notBefore(context.history().continuedAt()));
         int unbroken =

@@ -2,6 +2,8 @@ package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.StagingState;
+import dev.holdpoint.attestor.AttestorObservation.Planned;
+import dev.holdpoint.attestor.AttestorObservation.Rendered;
 import dev.holdpoint.core.approval.StagingSkip;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.StagingGate;
@@ -36,21 +38,19 @@ record StagingHold(Changes changes, Clock clock) implements ApplyHold {
     private static final int MAX_DESTROYS = 500;
 
     @Override
-    public Optional<Outcome> check(AttestorObservation seen) {
+    public Optional<Outcome> check(Rendered seen) {
         return gated(seen).flatMap(check -> held(seen, check));
     }
 
-    private Optional<StagingCheck> gated(AttestorObservation seen) {
+    private Optional<StagingCheck> gated(Rendered seen) {
         // Whole seconds, as in the ledger, so that an audit finds the same end of the soak.
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-        return seen.context()
-                .filter(context -> StagingInputs.areGated(context)
-                        && seen.preview().isPresent()
-                        && seen.votes().isPresent())
-                .map(context -> StagingCheck.of(seen, changes, now));
+        return StagingInputs.areGated(seen.context())
+                ? Optional.of(StagingCheck.of(seen, changes, now))
+                : Optional.empty();
     }
 
-    private Optional<Outcome> held(AttestorObservation seen, StagingCheck check) {
+    private Optional<Outcome> held(Rendered seen, StagingCheck check) {
         if (check.state() == StagingState.Skipped) {
             return Optional.empty();
         }
@@ -79,8 +79,8 @@ record StagingHold(Changes changes, Clock clock) implements ApplyHold {
     }
 
     @Override
-    public PlanApproved withEvidence(AttestorObservation seen, PlanApproved approved) {
-        ChangeContext context = seen.context().orElseThrow();
+    public PlanApproved withEvidence(Rendered seen, PlanApproved approved) {
+        ChangeContext context = seen.context();
         if (context.settings().stack().getSpec().staging == null
                 && !new StagingSettings(context.history().proven()).isStaging(context.stack())) {
             return approved;
@@ -92,8 +92,7 @@ record StagingHold(Changes changes, Clock clock) implements ApplyHold {
         boolean stateOnly = ChangeOperation.of(context.change()).storesState();
         return approved.with(new StagingRecord(
                 stateOnly,
-                PinnedVersions.of(
-                        context, seen.standing().orElseThrow(), seen.plan().orElseThrow()),
+                PinnedVersions.of(context, seen.standing(), seen.plan()),
                 stateOnly
                         ? List.of()
                         : StagingReport.destroys(seen).stream()
@@ -105,7 +104,7 @@ record StagingHold(Changes changes, Clock clock) implements ApplyHold {
                         .map(apply -> apply.approved().place()),
                 check.filter(it -> it.state() == StagingState.Skipped)
                         .map(it -> new StagingRecord.Skip(
-                                seen.votes().orElseThrow().poll().origin(),
+                                seen.votes().poll().origin(),
                                 it.skips().values().stream()
                                         .limit(StagingSkip.PEOPLE)
                                         .toList()))));
@@ -113,10 +112,12 @@ record StagingHold(Changes changes, Clock clock) implements ApplyHold {
 
     /** Numbering an order writes no status, so the steps after it report that staging has passed. The status then keeps that report. */
     @Override
-    public void report(AttestorObservation seen, ChangeStatus status) {
-        gated(seen)
-                .filter(check ->
-                        seen.snapshot().order().isEmpty() || held(seen, check).isEmpty())
-                .ifPresent(check -> status.staging = new StagingReport(seen, check).status(changes));
+    public void report(Planned observed, ChangeStatus status) {
+        if (observed instanceof Rendered seen) {
+            gated(seen)
+                    .filter(check -> seen.snapshot().order().isEmpty()
+                            || held(seen, check).isEmpty())
+                    .ifPresent(check -> status.staging = new StagingReport(seen, check).status(changes));
+        }
     }
 }

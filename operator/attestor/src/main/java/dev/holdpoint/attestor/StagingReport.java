@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StagingState;
 import dev.holdpoint.api.StagingStatus;
+import dev.holdpoint.attestor.AttestorObservation.Rendered;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.flow.StagingGate;
 import dev.holdpoint.core.ledger.InputVersion;
@@ -23,7 +24,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Words a {@link StagingCheck} for the status, and compares the plan's destroys with staging's. */
-record StagingReport(AttestorObservation seen, StagingCheck check) {
+record StagingReport(Rendered seen, StagingCheck check) {
 
     private static final int MAX_ITEMS = 50;
     private static final int MAX_SKIPS = 15;
@@ -31,7 +32,7 @@ record StagingReport(AttestorObservation seen, StagingCheck check) {
     private static final int MAX_MESSAGE = 1000;
 
     private ChangeContext context() {
-        return seen.context().orElseThrow();
+        return seen.context();
     }
 
     private StackSpec stack() {
@@ -84,7 +85,7 @@ record StagingReport(AttestorObservation seen, StagingCheck check) {
 
     StagingStatus status(Changes changes) {
         StagingStatus status = new StagingStatus();
-        status.round = seen.snapshot().round();
+        status.round = seen.round();
         status.stack = stack().staging.stack;
         status.state = check.state();
         String message = message();
@@ -122,9 +123,8 @@ record StagingReport(AttestorObservation seen, StagingCheck check) {
         return status;
     }
 
-    static List<String> destroys(AttestorObservation seen) {
-        return PlanDestroys.in(seen.preview().orElseThrow().derived().planJson())
-                .orThrow();
+    static List<String> destroys(Rendered seen) {
+        return PlanDestroys.in(seen.preview().derived().planJson()).orThrow();
     }
 
     /** Staging may have reached the shared inputs in several applies since this stack's last one. */

@@ -2,6 +2,7 @@ package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.StateVersion;
+import dev.holdpoint.attestor.AttestorObservation.Rendered;
 import dev.holdpoint.attestor.copies.StateCopier;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.PlanApproved;
@@ -34,8 +35,8 @@ final class StateCopyHold implements ApplyHold {
     }
 
     @Override
-    public Optional<Outcome> check(AttestorObservation seen) {
-        ChangeContext context = seen.context().orElseThrow();
+    public Optional<Outcome> check(Rendered seen) {
+        ChangeContext context = seen.context();
         ChangeRepository repository = context.settings().repository();
         if (repository.getSpec().stateCopies == null) {
             return Optional.empty();
@@ -55,7 +56,7 @@ final class StateCopyHold implements ApplyHold {
 
     /** Each answer allows one order. Until then it is reused, because a later hold may be checked for hours. */
     @Override
-    public PlanApproved withEvidence(AttestorObservation seen, PlanApproved approved) {
+    public PlanApproved withEvidence(Rendered seen, PlanApproved approved) {
         copies.forget(approved.place().stack());
         return approved;
     }

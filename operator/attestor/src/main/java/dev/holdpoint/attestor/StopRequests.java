@@ -60,10 +60,7 @@ final class StopRequests {
     }
 
     StopView view(ChangeContext context, int round) {
-        Optional<StopView.Stop> recorded = new Interventions(context.history())
-                .stops(context.uid(), round).reversed().stream()
-                        .findFirst()
-                        .map(it -> new StopView.Stop(it.words(), it.action() == Action.KILL));
+        Optional<StopView.Stop> recorded = recorded(context, round);
         StopStatus status = context.change().getStatus().stop;
         return new StopView(
                 recorded,
@@ -71,6 +68,14 @@ final class StopRequests {
                         && status.round == round
                         && recorded.equals(Optional.of(new StopView.Stop(status.message, status.kill))),
                 new LazyFact<>(() -> next(context, round).isPresent()));
+    }
+
+    /** The ledger's newest stop or kill. */
+    static Optional<StopView.Stop> recorded(ChangeContext context, int round) {
+        return new Interventions(context.history())
+                .stops(context.uid(), round).reversed().stream()
+                        .findFirst()
+                        .map(it -> new StopView.Stop(it.words(), it.action() == Action.KILL));
     }
 
     /** The next entry for the ledger. The first request always interrupts, and only a further one kills. */

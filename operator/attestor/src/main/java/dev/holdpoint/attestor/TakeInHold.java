@@ -1,6 +1,7 @@
 package dev.holdpoint.attestor;
 
 import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.attestor.AttestorObservation.Rendered;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.WaitReason;
@@ -23,8 +24,8 @@ import java.util.Set;
  */
 record TakeInHold(Forges forges, Clock clock) implements ApplyHold {
     @Override
-    public Optional<Outcome> check(AttestorObservation seen) {
-        ChangeContext context = seen.context().orElseThrow();
+    public Optional<Outcome> check(Rendered seen) {
+        ChangeContext context = seen.context();
         Set<Long> awaited = new TakeIns(context.history()).awaited(context.stack());
         if (ChangeOperation.of(context.change()).storesState()
                 || ChangeGroup.pullRequest(context.change())

@@ -3,6 +3,8 @@ package dev.holdpoint.attestor;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.RejectionStatus;
 import dev.holdpoint.api.VoteStatus;
+import dev.holdpoint.attestor.AttestorObservation.Counted;
+import dev.holdpoint.attestor.AttestorObservation.Rendered;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Ballot;
 import dev.holdpoint.core.approval.Decision;
@@ -21,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Writes the votes of a round into a change's status: also those that do not count, each with its reason. */
@@ -31,12 +34,9 @@ final class VoteReport {
 
     private VoteReport() {}
 
-    static void write(ChangeStatus status, AttestorObservation seen) {
-        if (seen.votes().isEmpty()) {
-            return;
-        }
-        VoteCount count = seen.votes().get().votes();
-        List<Vote> kept = seen.votes().get().kept().votes();
+    static void write(ChangeStatus status, Counted seen) {
+        VoteCount count = seen.votes().votes();
+        List<Vote> kept = seen.votes().kept().votes();
         List<VoteStatus> votes = new ArrayList<>();
         for (Vote vote : Stream.concat(kept.stream(), count.sound().stream()).toList()) {
             if (vote.evidence().channel() == Vote.Channel.SIGNED_TAG
@@ -58,11 +58,11 @@ final class VoteReport {
             one.finding = Excerpt.of(message, MAX_TEXT);
             votes.add(one);
         }
-        if (seen.snapshot().basis().stale().isPresent()) {
-            keepEarlier(status, votes, seen);
+        if (seen instanceof Rendered rendered) {
+            status.approvals = counted(count.ballot()) + "/" + required(rendered);
+            status.countedRound = seen.snapshot().count().unrecorded() == 0 ? status.round : status.countedRound;
         } else {
-            status.approvals = counted(count.ballot()) + "/" + required(seen);
-            status.countedRound = seen.snapshot().unrecorded() == 0 ? status.round : status.countedRound;
+            keepEarlier(status, votes, seen);
         }
         status.votes = votes.isEmpty() ? null : votes.subList(0, Math.min(votes.size(), MAX_VOTES));
         List<RejectionStatus> rejections = RejectionReport.of(seen);
@@ -70,7 +70,7 @@ final class VoteReport {
     }
 
     /** An outdated round cannot compare plans. Its kept approvals stay listed, because they tell retention which plans to keep. */
-    private static void keepEarlier(ChangeStatus status, List<VoteStatus> votes, AttestorObservation seen) {
+    private static void keepEarlier(ChangeStatus status, List<VoteStatus> votes, Counted seen) {
         List<VoteStatus> kept = Stream.ofNullable(status.votes)
                 .flatMap(List::stream)
                 .filter(vote -> vote.keptFrom != null)
@@ -82,15 +82,15 @@ final class VoteReport {
                 .map(vote -> vote.person)
                 .distinct()
                 .count();
-        status.approvals =
-                (seen.snapshot().ballot() instanceof BallotView.Denied ? 0 : people) + "/" + status.plan.required;
+        status.approvals = (seen.snapshot().count().ballot() instanceof BallotView.Denied ? 0 : people) + "/"
+                + status.plan.required;
     }
 
-    private static void decide(VoteStatus status, Vote vote, AttestorObservation seen) {
+    private static void decide(VoteStatus status, Vote vote, Counted seen) {
         boolean overridden = vote.decision() == Decision.APPROVE
                 && vote.evidence().channel() == Vote.Channel.FORGE_REVIEW
                 && (recorded(seen).withdrawn().contains(vote.person())
-                        || seen.snapshot().others().rejections().stream()
+                        || seen.snapshot().count().others().rejections().stream()
                                 .anyMatch(it -> it.signed()
                                         && it.blocks()
                                         && it.person().equals(vote.person())));
@@ -103,23 +103,23 @@ final class VoteReport {
         }
     }
 
-    private static Recorded recorded(AttestorObservation seen) {
-        ChangeContext context = seen.context().orElseThrow();
-        return context.history().recorded(context.uid(), seen.snapshot().round());
+    private static Recorded recorded(Counted seen) {
+        ChangeContext context = seen.context();
+        return context.history().recorded(context.uid(), seen.round());
     }
 
     /** Such a review is in the ledger for another round, and must not look as if it did not count. */
-    private static boolean isEarlierRejection(ReviewVerifier.Result result, AttestorObservation seen) {
+    private static boolean isEarlierRejection(ReviewVerifier.Result result, Counted seen) {
         return result instanceof ReviewVerifier.Result.Ignored ignored
                 && ignored.review().decision() == Decision.REJECT
-                && new Rejections(seen.context().orElseThrow().history().proven())
+                && new Rejections(seen.context().history().proven())
                         .entryOf(ignored.review())
                         .isPresent();
     }
 
     /** Says why the approvals of an earlier round do not count, as the end of the message of a change that waits for approvals. */
-    static String notKept(AttestorObservation seen) {
-        return seen.votes()
+    static String notKept(Counted seen) {
+        return Optional.of(seen.votes())
                 .filter(it -> it.votes().ballot() instanceof Ballot.Pending)
                 .flatMap(it -> it.kept().lost())
                 .map(why -> "; " + why)
@@ -127,8 +127,8 @@ final class VoteReport {
     }
 
     /** A kept review takes the place of its result in this round, which says that it is for an earlier one. */
-    private static Stream<ReviewVerifier.Result> reviews(AttestorObservation seen, List<Vote> kept) {
-        History history = seen.context().orElseThrow().history();
+    private static Stream<ReviewVerifier.Result> reviews(Counted seen, List<Vote> kept) {
+        History history = seen.context().history();
         List<ReviewVerifier.Result.Counts> counting = new ArrayList<>();
         for (Vote vote : kept) {
             history.reviews(seen.change().getMetadata().getUid(), keptFrom(vote)).stream()
@@ -137,7 +137,7 @@ final class VoteReport {
         }
         return Stream.concat(
                 counting.stream(),
-                seen.votes().orElseThrow().votes().reviews().stream()
+                seen.votes().votes().reviews().stream()
                         .filter(it -> !(it instanceof ReviewVerifier.Result.Ignored ignored
                                 && counting.stream()
                                         .anyMatch(one -> one.review().isSameAs(ignored.review())))));
@@ -147,7 +147,7 @@ final class VoteReport {
         return vote.keptFrom().map(ApprovalStatement::round).orElse(null);
     }
 
-    private static VoteStatus review(ReviewVerifier.Result result, AttestorObservation seen) {
+    private static VoteStatus review(ReviewVerifier.Result result, Counted seen) {
         VoteStatus status = new VoteStatus();
         switch (result) {
             case ReviewVerifier.Result.Counts(var review, var vote) -> {
@@ -187,8 +187,8 @@ final class VoteReport {
         };
     }
 
-    private static int required(AttestorObservation seen) {
-        boolean covered = seen.votes().orElseThrow().votes().cover().isPresent();
-        return covered ? 0 : seen.preview().orElseThrow().derived().quorum().required();
+    private static int required(Rendered seen) {
+        boolean covered = seen.votes().votes().cover().isPresent();
+        return covered ? 0 : seen.preview().derived().quorum().required();
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.core.flow.Basis;
+import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.reconcile.OperatorSignatures;
@@ -44,14 +44,14 @@ class AttestObserverTest {
         world.close();
     }
 
-    private Basis basis() {
+    private AttestSnapshot snapshot() {
         AttestorDependencies parts = new AttestorDependencies(
                 world.branches(),
                 new RoundReader(world.ports(), new RenderCache()),
                 new RunReports(),
                 new RoundJudge(OperatorSignatures::good),
                 new StopRequests(Forges.NONE, world.changes(), ShopWorld.CLOCK));
-        return Observers.withoutForge(world, parts).observe(change).snapshot().basis();
+        return Observers.withoutForge(world, parts).observe(change).snapshot();
     }
 
     private void planMadeAt(String ledgerHead) {
@@ -68,20 +68,24 @@ class AttestObserverTest {
     void a_ledger_that_contains_the_head_that_the_votes_name_lets_the_round_stand() {
         planMadeAt(world.context(change).history().entries().get(1).digest().hex());
 
-        assertThat(basis()).isEqualTo(Basis.STANDS);
+        assertThat(snapshot()).isInstanceOf(AttestSnapshot.Unrendered.class);
     }
 
     @Test
     void so_does_one_that_had_no_entry_yet() {
         planMadeAt(Entry.ROOT.hex());
 
-        assertThat(basis()).isEqualTo(Basis.STANDS);
+        assertThat(snapshot()).isInstanceOf(AttestSnapshot.Unrendered.class);
     }
 
     @Test
     void a_ledger_without_that_head_is_an_older_one_or_another() {
         planMadeAt("ab".repeat(32));
 
-        assertThat(basis().stale()).hasValue("the ledger does not contain the head that the plan was made at");
+        assertThat(snapshot())
+                .isInstanceOfSatisfying(
+                        AttestSnapshot.Uncountable.class,
+                        it -> assertThat(it.why())
+                                .isEqualTo("the ledger does not contain the head that the plan was made at"));
     }
 }

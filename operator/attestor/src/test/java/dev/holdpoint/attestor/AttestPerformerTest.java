@@ -5,35 +5,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.OutcomeResult;
 import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.api.PlanSpec;
 import dev.holdpoint.core.apply.StackMode;
-import dev.holdpoint.core.approval.ApprovalStatement;
-import dev.holdpoint.core.approval.Quorum;
-import dev.holdpoint.core.approval.RoundFacts;
 import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.AttestFlow;
 import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.flow.AttestStep;
-import dev.holdpoint.core.flow.BallotView;
-import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.LazyFact;
-import dev.holdpoint.core.flow.PreviewCheck;
-import dev.holdpoint.core.flow.RoundView;
-import dev.holdpoint.core.flow.Run;
-import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.StopView;
 import dev.holdpoint.core.ledger.CheckpointNeeds;
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.core.verdict.Verdict;
-import dev.holdpoint.core.verdict.dataloss.RecoveryNeeds;
 import dev.holdpoint.git.JGitRepository;
 import dev.holdpoint.git.ledger.GitLedger;
 import dev.holdpoint.ports.AdmissionHealth;
@@ -44,23 +30,15 @@ import dev.holdpoint.ports.run.Grants;
 import dev.holdpoint.reconcile.OperatorSignatures;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.ShopWorld;
-import dev.holdpoint.reconcile.context.ChangeContext;
-import dev.holdpoint.reconcile.round.KeptApprovals;
 import dev.holdpoint.reconcile.round.RenderCache;
 import dev.holdpoint.reconcile.round.RoundJudge;
 import dev.holdpoint.reconcile.round.RoundReader;
-import dev.holdpoint.reconcile.round.RoundRejections;
 import dev.holdpoint.reconcile.runs.RunReports;
-import dev.holdpoint.review.derive.Derived;
-import dev.holdpoint.review.derive.Preview;
-import dev.holdpoint.review.derive.VoteCount;
 import dev.holdpoint.testing.Shop;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,42 +83,7 @@ class AttestPerformerTest {
     }
 
     private AttestorObservation seen(SignedTag... given) {
-        ApprovalStatement template = world.shop.template(1);
-        List<SignedTag> tags = List.of(given);
-        ChangeContext context = world.context(change);
-        VoteCount votes = VoteCount.of(
-                world.shop.poll(1),
-                context.settings().roster(),
-                tags,
-                new VoteCount.Standing(
-                        new RoundFacts(
-                                1,
-                                template.pins().plan(),
-                                template.pins().inputs(),
-                                template.pins().settings(),
-                                template.state()),
-                        context.history().recorded(ShopWorld.UID, 1),
-                        new Quorum(1, 1, false),
-                        Optional.empty()),
-                Shop.NOW);
-        Derived derived = new Derived(
-                new Verdict.Humans(Tier.NORMAL, List.of()),
-                new Quorum(1, 1, false),
-                Optional.empty(),
-                new ApprovalStatement.Actions(0, 1, 0, 0, 0),
-                Map.of(),
-                Shop.REVIEW,
-                new byte[0],
-                RecoveryNeeds.NONE);
-        return new AttestorObservation(
-                snapshot(FlowPhase.AWAITING_APPROVAL, new ApplyRun.NotStarted()),
-                change,
-                Optional.of(context),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(new Preview(derived, template, new TreeMap<>())),
-                Optional.of(new RoundJudge.Counted(
-                        world.shop.poll(1), tags, votes, List.of(), KeptApprovals.NONE, RoundRejections.NONE)));
+        return Observers.rendered(world, change, given);
     }
 
     private Optional<Long> order() {
@@ -252,19 +195,7 @@ class AttestPerformerTest {
 
     @Test
     void nothing_is_granted_while_a_rule_of_the_api_server_is_off_or_nobody_signed_for_the_release() {
-        ChangeContext context = world.context(change);
-        AttestSnapshot snapshot = snapshot(FlowPhase.AWAITING_APPROVAL, new ApplyRun.NotStarted());
-        InfrastructurePlan plan = new InfrastructurePlan();
-        plan.setSpec(new PlanSpec());
-        plan.getSpec().digest = world.shop.template(1).pins().plan().hex();
-        AttestorObservation seen = new AttestorObservation(
-                snapshot,
-                change,
-                Optional.of(context),
-                Optional.empty(),
-                Optional.of(plan),
-                Optional.empty(),
-                Optional.empty());
+        AttestorObservation seen = seen();
         Observers.Performer performer = Observers.performer(world, any -> null, List.of());
         world.saysOfRules("rule D2 did not deny");
 
@@ -297,42 +228,13 @@ class AttestPerformerTest {
                 .isEqualTo(OutcomeResult.Unknown);
     }
 
-    private static AttestSnapshot snapshot(FlowPhase stage, ApplyRun run) {
-        return new AttestSnapshot(
-                stage,
-                1,
-                false,
-                new SettingsStanding.InForce("s"),
-                new Run.Delivered(),
-                new PreviewCheck.Same(),
-                Basis.STANDS,
-                0,
-                new BallotView.Granted(1),
-                Optional.empty(),
-                Optional.of(7L),
-                false,
-                run,
-                Optional.of("a-pod"),
-                false,
-                false,
-                false,
-                false,
-                new LazyFact<>(Optional::empty),
-                StopView.none(),
-                StackMode.ENFORCE,
-                RoundView.alone());
-    }
-
-    private OutcomeStatus failed(ApplyRun run, FlowPhase stage) {
-        AttestSnapshot snapshot = snapshot(stage, run);
-        AttestorObservation seen = new AttestorObservation(
-                snapshot,
-                change,
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+    private OutcomeStatus failed(ApplyRun run, FlowPhase phase) {
+        StopView stop = new StopView(Optional.empty(), false, new LazyFact<>(() -> false));
+        AttestSnapshot snapshot = phase == FlowPhase.APPLYING
+                ? new AttestSnapshot.Applying(Optional.of(7L), false, false, run, stop)
+                : new AttestSnapshot.Ordered(
+                        7, StackMode.ENFORCE, false, 0, run, Optional.of("a-pod"), Optional.empty(), stop);
+        AttestorObservation seen = new AttestorObservation.WithoutContext(snapshot, change);
         ChangeStatus status = new ChangeStatus();
         Observers.performer(
                         world,

@@ -6,19 +6,10 @@ import dev.holdpoint.api.ApprovalStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.LockStatus;
 import dev.holdpoint.api.Phase;
-import dev.holdpoint.core.apply.StackMode;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.flow.AttestStep;
-import dev.holdpoint.core.flow.BallotView;
-import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
-import dev.holdpoint.core.flow.LazyFact;
-import dev.holdpoint.core.flow.PreviewCheck;
-import dev.holdpoint.core.flow.RoundView;
-import dev.holdpoint.core.flow.Run;
-import dev.holdpoint.core.flow.SettingsStanding;
-import dev.holdpoint.core.flow.StopView;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.ShopWorld;
@@ -56,38 +47,10 @@ class LastLookTest {
     }
 
     private Duration again(ApplyRun apply, boolean recorded) {
-        AttestSnapshot snapshot = new AttestSnapshot(
-                FlowPhase.FAILED,
-                1,
-                false,
-                new SettingsStanding.InForce("settings"),
-                new Run.NotStarted(1),
-                new PreviewCheck.None(),
-                Basis.STANDS,
-                0,
-                new BallotView.Pending(0, 1),
-                Optional.empty(),
-                Optional.of(ORDER),
-                false,
-                apply,
-                Optional.of("pod"),
-                recorded,
-                false,
-                true,
-                false,
-                new LazyFact<>(Optional::empty),
-                StopView.none(),
-                StackMode.ENFORCE,
-                RoundView.alone());
-        AttestorObservation seen = new AttestorObservation(
-                snapshot,
-                change,
-                Optional.of(world.context(change)),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
-        return AttestRole.again(seen, new AttestStep.Wait(), Outcome.DONE);
+        AttestSnapshot snapshot =
+                new AttestSnapshot.Ended(FlowPhase.FAILED, 1, Optional.of(ORDER), false, apply, recorded, true, false);
+        AttestorObservation seen = new AttestorObservation.WithoutPlan(snapshot, world.context(change));
+        return RequeueDelay.after(seen, new AttestStep.Wait(), Outcome.DONE);
     }
 
     private static List<ApplyRun> past() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanStatus;
+import dev.holdpoint.core.flow.AttestSnapshot;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
@@ -85,7 +86,8 @@ class MergedAsTest {
                         new RunReports(),
                         new RoundJudge(OperatorSignatures::good),
                         new StopRequests(Forges.NONE, world.changes(), ShopWorld.CLOCK)));
-        return EndEntries.fact(world.context(change), observer.observe(change).snapshot());
+        return EndEntries.fact(world.context(change), (AttestSnapshot.Ended)
+                observer.observe(change).snapshot());
     }
 
     @Test

@@ -8,18 +8,9 @@ import dev.holdpoint.api.OutcomeStatus;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.api.StateVersion;
-import dev.holdpoint.core.apply.StackMode;
 import dev.holdpoint.core.flow.ApplyRun;
 import dev.holdpoint.core.flow.AttestSnapshot;
-import dev.holdpoint.core.flow.BallotView;
-import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.FlowPhase;
-import dev.holdpoint.core.flow.LazyFact;
-import dev.holdpoint.core.flow.PreviewCheck;
-import dev.holdpoint.core.flow.RoundView;
-import dev.holdpoint.core.flow.Run;
-import dev.holdpoint.core.flow.SettingsStanding;
-import dev.holdpoint.core.flow.StopView;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
@@ -78,30 +69,9 @@ class RecordedStateTest {
         return EndEntries.fact(world.context(change), snapshot()).state();
     }
 
-    private static AttestSnapshot snapshot() {
-        return new AttestSnapshot(
-                FlowPhase.APPLIED,
-                1,
-                false,
-                new SettingsStanding.InForce("s"),
-                new Run.Delivered(),
-                new PreviewCheck.Same(),
-                Basis.STANDS,
-                0,
-                new BallotView.Granted(1),
-                Optional.empty(),
-                Optional.of(ORDER),
-                false,
-                new ApplyRun.NotStarted(),
-                Optional.of("a-pod"),
-                false,
-                false,
-                false,
-                false,
-                new LazyFact<>(Optional::empty),
-                StopView.none(),
-                StackMode.ENFORCE,
-                RoundView.alone());
+    private static AttestSnapshot.Ended snapshot() {
+        return new AttestSnapshot.Ended(
+                FlowPhase.APPLIED, 1, Optional.of(ORDER), false, new ApplyRun.NotStarted(), false, false, false);
     }
 
     /** A pod that boasts of a serial that is not there would keep its stack from ever going on. */

@@ -11,8 +11,8 @@ import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.QueueTurn;
 import dev.holdpoint.core.flow.ReplanTurn;
-import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.SourceStatus;
+import dev.holdpoint.core.flow.UnverifiedSettings;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
@@ -73,7 +73,7 @@ final class ControllerObserver {
         }
         return switch (contexts.of(change)) {
             case ChangeContextLoader.Found.Missing(var why, var next) ->
-                withoutRound(unverified(change, new SettingsStanding.NotInForce(why, next)), Optional.empty());
+                withoutRound(unverified(change, new UnverifiedSettings(why, next)), Optional.empty());
             case ChangeContextLoader.Found.Set(var context) ->
                 observe(context, facts.observe(change, Optional.of(context)));
         };
@@ -124,7 +124,7 @@ final class ControllerObserver {
                 Optional.empty());
     }
 
-    private ControllerSnapshot unverified(InfrastructureChange change, SettingsStanding.NotInForce settings) {
+    private ControllerSnapshot unverified(InfrastructureChange change, UnverifiedSettings settings) {
         CommonFacts known = facts.observe(change, Optional.empty());
         return known.phase() == FlowPhase.APPLYING
                 ? new ControllerSnapshot.Applying(known)

@@ -1,6 +1,12 @@
 package dev.holdpoint.core.flow;
 
 import dev.holdpoint.core.apply.StackMode;
+import dev.holdpoint.core.flow.AttestSnapshot.Counted;
+import dev.holdpoint.core.flow.AttestSnapshot.Counting;
+import dev.holdpoint.core.flow.AttestSnapshot.Ended;
+import dev.holdpoint.core.flow.AttestSnapshot.Outdated;
+import dev.holdpoint.core.flow.AttestSnapshot.Rendered;
+import dev.holdpoint.core.flow.AttestSnapshot.Unverified;
 import java.util.Optional;
 
 /**
@@ -14,73 +20,81 @@ public final class AttestFlow {
 
     /** Decides the one next step. */
     public static FlowDecision<AttestStep> decide(AttestSnapshot seen) {
-        return switch (seen.stage()) {
-            case NEW, PENDING, OPEN, PLANNING, REVIEWED, DRAFTED -> early(seen);
-            case REFUSED -> seen.granted() ? early(seen) : refused(seen);
-            case REJECTED -> seen.granted() ? early(seen) : attested(seen);
-            case AWAITING_APPROVAL -> attested(seen);
-            case APPROVED -> OrderFlow.approved(seen);
-            case APPLYING -> OrderFlow.applying(seen);
-            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED -> ended(seen);
+        return switch (seen) {
+            case AttestSnapshot.Early early ->
+                early.granted() ? dropGrant() : waits("nothing to attest yet", Actor.HOLDPOINT);
+            case Unverified unverified -> unverified(unverified);
+            case AttestSnapshot.Refused refused -> refused(refused);
+            case Counting counting -> counting(counting);
+            case AttestSnapshot.Unordered unordered -> OrderFlow.unordered(unordered);
+            case AttestSnapshot.Ordered ordered -> OrderFlow.ordered(ordered);
+            case AttestSnapshot.Applying applying -> OrderFlow.applying(applying);
+            case Ended ended -> ended(ended);
         };
     }
 
-    /** A grant is for one round; one that outlived its round is a key that nobody needs. */
-    private static FlowDecision<AttestStep> early(AttestSnapshot seen) {
-        return seen.granted()
-                ? decision(
-                        new AttestStep.DropGrant(),
-                        "the round is over; revoking its permission to apply",
-                        Actor.HOLDPOINT)
-                : waits("nothing to attest yet", Actor.HOLDPOINT);
+    /** A grant is valid for one round. */
+    private static FlowDecision<AttestStep> dropGrant() {
+        return decision(
+                new AttestStep.DropGrant(), "the round is over; revoking its permission to apply", Actor.HOLDPOINT);
     }
 
-    private static FlowDecision<AttestStep> refused(AttestSnapshot seen) {
-        if (seen.settings() instanceof SettingsStanding.NotInForce not) {
-            return waits("refused, and cannot be recorded: " + not.why(), Actor.PLATFORM)
-                    .on(WaitReason.SETTINGS);
+    private static FlowDecision<AttestStep> unverified(Unverified seen) {
+        String situation = switch (seen.phase()) {
+            case NEW, PENDING, OPEN, PLANNING, REVIEWED, DRAFTED, AWAITING_APPROVAL, REJECTED -> "";
+            case REFUSED -> "refused, and cannot be recorded: ";
+            case APPROVED -> "approved, but its progress cannot be read: ";
+            case APPLYING -> "applying, but its progress cannot be read: ";
+            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED -> "ended, and cannot be recorded: ";
+        };
+        FlowDecision<AttestStep> wait =
+                waits(situation + seen.settings().why(), Actor.PLATFORM).on(WaitReason.SETTINGS);
+        return seen.stop().flatMap(stop -> OrderFlow.stopStep(stop, true)).orElse(wait);
+    }
+
+    private static FlowDecision<AttestStep> refused(AttestSnapshot.Refused seen) {
+        if (seen.granted()) {
+            return dropGrant();
         }
-        return seen.unrecordedRefusal()
+        return seen.unrecorded()
                 ? decision(new AttestStep.RecordRefusal(), "refused; recorded in the ledger", Actor.HOLDPOINT)
                 : waits("refused; the requester must correct the change", Actor.REQUESTER);
     }
 
-    /** A rejected round is still counted: whoever overrules it signs the same template. */
-    private static FlowDecision<AttestStep> attested(AttestSnapshot seen) {
-        if (seen.settings() instanceof SettingsStanding.NotInForce not) {
-            return waits(not.why(), Actor.PLATFORM).on(WaitReason.SETTINGS);
+    private static FlowDecision<AttestStep> counting(Counting seen) {
+        if (seen.phase() == FlowPhase.REJECTED && seen.round().granted()) {
+            return dropGrant();
         }
-        if (seen.mode() == StackMode.OBSERVE) {
+        if (seen.round().mode() == StackMode.OBSERVE) {
             return waits(OBSERVES, Actor.HOLDPOINT);
         }
-        if (seen.basis().stale().isPresent()) {
-            return outdated(seen);
-        }
-        return switch (seen.derived()) {
-            case PreviewCheck.None none -> rendering(seen.render());
-            case PreviewCheck.Gone gone -> gone(seen);
-            case PreviewCheck.Differs differs -> alarm(differs.what());
-            case PreviewCheck.Same same -> counting(seen);
+        return switch (seen) {
+            case AttestSnapshot.Uncountable over -> waits(over.why(), Actor.HOLDPOINT);
+            case AttestSnapshot.BranchGone gone -> gone(gone);
+            case Outdated outdated -> outdated(outdated);
+            case AttestSnapshot.Unrendered unrendered -> rendering(unrendered.render());
+            case Rendered rendered ->
+                switch (rendered.preview()) {
+                    case PreviewCheck.Differs differs -> alarm(differs.what());
+                    case PreviewCheck.Same same -> verified(rendered);
+                };
         };
     }
 
     /** An outdated round gets no order. Its decisions still count: for a rejection, and for a place in the line. */
-    private static FlowDecision<AttestStep> outdated(AttestSnapshot seen) {
-        if (seen.unrecorded() > 0) {
+    private static FlowDecision<AttestStep> outdated(Outdated seen) {
+        if (seen.count().unrecorded() > 0) {
             return recordVotes();
         }
-        return switch (seen.ballot()) {
+        return switch (seen.count().ballot()) {
             case BallotView.Denied denied -> denied(seen, denied);
             case BallotView any
-            when seen.stage() == FlowPhase.REJECTED ->
-                seen.others().everRejected()
-                        ? reopen()
-                        : waits(seen.basis().stale().orElseThrow(), Actor.HOLDPOINT);
+            when seen.phase() == FlowPhase.REJECTED ->
+                seen.count().others().everRejected() ? reopen() : waits(seen.why(), Actor.HOLDPOINT);
             case BallotView.Pending pending
-            when seen.others().ahead().get().isEmpty() ->
-                waits(seen.basis().stale().orElseThrow(), Actor.HOLDPOINT);
+            when seen.count().others().ahead().get().isEmpty() -> waits(seen.why(), Actor.HOLDPOINT);
             case BallotView.Pending pending ->
-                seen.others().approvable()
+                seen.count().others().approvable()
                         ? waits(
                                 ReplanTurn.message(false) + ". An approval of it is kept if the effects stay the same",
                                 Actor.APPROVERS)
@@ -91,9 +105,9 @@ public final class AttestFlow {
         };
     }
 
-    private static FlowDecision<AttestStep> inLine(AttestSnapshot seen) {
+    private static FlowDecision<AttestStep> inLine(Outdated seen) {
         return waits(ReplanTurn.message(true), Actor.HOLDPOINT)
-                .on(ReplanTurn.cause(true, seen.others().ahead()));
+                .on(ReplanTurn.cause(true, seen.count().others().ahead()));
     }
 
     private static FlowDecision<AttestStep> recordVotes() {
@@ -114,8 +128,8 @@ public final class AttestFlow {
     }
 
     /** A reject is not undone by deleting what was rejected, so no new round begins then. */
-    private static FlowDecision<AttestStep> gone(AttestSnapshot seen) {
-        return seen.stage() == FlowPhase.REJECTED
+    private static FlowDecision<AttestStep> gone(AttestSnapshot.BranchGone seen) {
+        return seen.phase() == FlowPhase.REJECTED
                 ? waits("rejected, and its branch is gone; open a new change", Actor.REQUESTER)
                 : waits("its branch is gone; a new round begins", Actor.HOLDPOINT);
     }
@@ -149,14 +163,14 @@ public final class AttestFlow {
         };
     }
 
-    private static FlowDecision<AttestStep> counting(AttestSnapshot seen) {
-        if (seen.unrecorded() > 0) {
+    private static FlowDecision<AttestStep> verified(Rendered seen) {
+        if (seen.count().unrecorded() > 0) {
             return recordVotes();
         }
-        return switch (seen.ballot()) {
+        return switch (seen.count().ballot()) {
             case BallotView.Denied denied -> denied(seen, denied);
             case BallotView any
-            when seen.stage() == FlowPhase.REJECTED && seen.others().everRejected() -> reopen();
+            when seen.phase() == FlowPhase.REJECTED && seen.count().others().everRejected() -> reopen();
             case BallotView.Pending pending ->
                 waits("waiting for approvals: " + pending.counted() + " of " + pending.required(), Actor.APPROVERS);
             case BallotView.Granted granted -> granting(seen, "approved");
@@ -164,8 +178,8 @@ public final class AttestFlow {
         };
     }
 
-    private static FlowDecision<AttestStep> denied(AttestSnapshot seen, BallotView.Denied denied) {
-        if (seen.stage() != FlowPhase.REJECTED) {
+    private static FlowDecision<AttestStep> denied(Counted seen, BallotView.Denied denied) {
+        if (seen.phase() != FlowPhase.REJECTED) {
             return decision(new AttestStep.MarkRejected(), "rejected by " + denied.by(), Actor.REQUESTER)
                     .on(WaitReason.REJECTION);
         }
@@ -185,8 +199,8 @@ public final class AttestFlow {
     }
 
     /** @param why nobody is waited for */
-    private static FlowDecision<AttestStep> granting(AttestSnapshot seen, String why) {
-        if (seen.stage() == FlowPhase.REJECTED) {
+    private static FlowDecision<AttestStep> granting(Rendered seen, String why) {
+        if (seen.phase() == FlowPhase.REJECTED) {
             return waits("rejected, but the ledger no longer contains the rejection", Actor.PLATFORM);
         }
         Optional<Long> order = seen.order();
@@ -195,7 +209,7 @@ public final class AttestFlow {
             Optional<String> ahead =
                     group.filter(hold -> hold.next() != Actor.HOLDPOINT).isPresent()
                             ? Optional.empty()
-                            : seen.others().ahead().get();
+                            : seen.count().others().ahead().get();
             return ahead.map(first -> decision(
                                     new AttestStep.AwaitLine(),
                                     "approved, and in line: " + first + " goes first",
@@ -208,7 +222,7 @@ public final class AttestFlow {
                                     Actor.HOLDPOINT)
                             .on(WaitReason.ORDER));
         }
-        if (!seen.granted()) {
+        if (!seen.round().granted()) {
             return decision(
                             new AttestStep.WriteGrant(order.get()),
                             why + "; granting permission to apply",
@@ -219,11 +233,7 @@ public final class AttestFlow {
                 .on(WaitReason.ORDER);
     }
 
-    private static FlowDecision<AttestStep> ended(AttestSnapshot seen) {
-        if (seen.settings() instanceof SettingsStanding.NotInForce not) {
-            return waits("ended, and cannot be recorded: " + not.why(), Actor.PLATFORM)
-                    .on(WaitReason.SETTINGS);
-        }
+    private static FlowDecision<AttestStep> ended(Ended seen) {
         if (seen.apply() instanceof ApplyRun.Finished finished) {
             return OrderFlow.remove(finished);
         }
@@ -234,13 +244,13 @@ public final class AttestFlow {
             return decision(new AttestStep.DropGrant(), "ended; revoking its permission to apply", Actor.HOLDPOINT);
         }
         // A run that died before it gave the lock back could not mark itself unmerged: the held lock stands for it.
-        if (seen.stage() == FlowPhase.APPLIED && !seen.mergedSeen()) {
+        if (seen.phase() == FlowPhase.APPLIED && !seen.mergedSeen()) {
             return waits("applied; waiting for the merge", Actor.HOLDPOINT);
         }
         if (seen.apply() instanceof ApplyRun.Gone gone && gone.holdsLock()) {
             return OrderFlow.free(gone);
         }
-        if (!seen.endRecorded()) {
+        if (!seen.recorded()) {
             return decision(new AttestStep.RecordEnd(), "ended; recorded in the ledger", Actor.HOLDPOINT);
         }
         if (seen.unmerged()) {

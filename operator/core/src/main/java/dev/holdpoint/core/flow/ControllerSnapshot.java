@@ -29,7 +29,7 @@ public sealed interface ControllerSnapshot {
     record Queued(CommonFacts change, QueueTurn.Waiting turn) implements ControllerSnapshot {}
 
     /** The stack's settings are not in force, so neither Git nor the ledger was read. */
-    record Unverified(CommonFacts change, SettingsStanding.NotInForce settings, Optional<String> failure)
+    record Unverified(CommonFacts change, UnverifiedSettings settings, Optional<String> failure)
             implements ControllerSnapshot {}
 
     /** The ledger lost entries since this open change was created, and its commits may be lost too. */

@@ -97,7 +97,7 @@ public final class Flow {
         return decision(new Step.End(phase), because, Actor.NOBODY);
     }
 
-    private static FlowDecision<Step> awaitSettings(SettingsStanding.NotInForce settings) {
+    private static FlowDecision<Step> awaitSettings(UnverifiedSettings settings) {
         return decision(new Step.Wait(), settings.why(), settings.next()).on(WaitReason.SETTINGS);
     }
 

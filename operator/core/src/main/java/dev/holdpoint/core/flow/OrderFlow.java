@@ -4,6 +4,8 @@ import static dev.holdpoint.core.flow.AttestFlow.decision;
 import static dev.holdpoint.core.flow.AttestFlow.waits;
 
 import dev.holdpoint.core.apply.StackMode;
+import dev.holdpoint.core.flow.AttestSnapshot.Applying;
+import dev.holdpoint.core.flow.AttestSnapshot.Ordered;
 import dev.holdpoint.core.flow.AttestStep.MarkFailed.Done;
 import java.util.Optional;
 
@@ -13,51 +15,47 @@ final class OrderFlow {
 
     private OrderFlow() {}
 
-    static FlowDecision<AttestStep> approved(AttestSnapshot seen) {
-        if (seen.settings() instanceof SettingsStanding.NotInForce not) {
-            return orStop(
-                    seen,
-                    waits("approved, but its progress cannot be read: " + not.why(), Actor.PLATFORM)
-                            .on(WaitReason.SETTINGS));
-        }
-        if (isOrderLost(seen)) {
-            return orderLost();
-        }
-        if (seen.order().isEmpty()) {
-            return decision(
-                    new AttestStep.Alarm("the change is Approved, but the ledger has no apply order for it"),
-                    "alarm: Approved without an order in the ledger",
-                    Actor.PLATFORM);
-        }
+    static FlowDecision<AttestStep> unordered(AttestSnapshot.Unordered seen) {
+        return seen.endRecorded()
+                ? orderLost()
+                : decision(
+                        new AttestStep.Alarm("the change is Approved, but the ledger has no apply order for it"),
+                        "alarm: Approved without an order in the ledger",
+                        Actor.PLATFORM);
+    }
+
+    static FlowDecision<AttestStep> ordered(Ordered seen) {
         if (seen.unrecorded() > 0) {
             return decision(
                     new AttestStep.RecordVotes(),
                     "recording approvals and rejections that arrived after the approval",
                     Actor.HOLDPOINT);
         }
-        return orStop(
-                seen,
-                unstartedStop(seen)
-                        .orElseGet(() -> beforeLock(seen, seen.order().get())));
+        return orStop(seen.stop(), seen.apply(), unstartedStop(seen).orElseGet(() -> beforeLock(seen)));
     }
 
-    /** A stop is reported before anything else. A request is looked for while the apply waits or runs. */
-    private static FlowDecision<AttestStep> orStop(AttestSnapshot seen, FlowDecision<AttestStep> otherwise) {
-        StopView stop = seen.stop();
-        if (stop.recorded().isPresent() && !stop.reported()) {
-            return decision(new AttestStep.MarkStopping(), stop.recorded().get().words(), Actor.HOLDPOINT);
-        }
+    private static FlowDecision<AttestStep> orStop(StopView stop, ApplyRun apply, FlowDecision<AttestStep> otherwise) {
         // A hold can keep the pod from being named for long.
         boolean idle =
                 (otherwise.step() instanceof AttestStep.Wait || otherwise.step() instanceof AttestStep.PushIntent)
-                        && !(seen.apply() instanceof ApplyRun.Leaving);
+                        && !(apply instanceof ApplyRun.Leaving);
+        return stopStep(stop, idle).orElse(otherwise);
+    }
+
+    /** A stop is reported before anything else. A request is looked for only if the attestor is {@code idle}. */
+    static Optional<FlowDecision<AttestStep>> stopStep(StopView stop, boolean idle) {
+        if (stop.recorded().isPresent() && !stop.reported()) {
+            return Optional.of(decision(
+                    new AttestStep.MarkStopping(), stop.recorded().get().words(), Actor.HOLDPOINT));
+        }
         return idle && stop.requested().get()
-                ? decision(new AttestStep.RecordStop(), "recording a request to stop the apply", Actor.HOLDPOINT)
-                : otherwise;
+                ? Optional.of(
+                        decision(new AttestStep.RecordStop(), "recording a request to stop the apply", Actor.HOLDPOINT))
+                : Optional.empty();
     }
 
     /** A pod that is already running finds the stop in the ledger before it starts its engine. */
-    private static Optional<FlowDecision<AttestStep>> unstartedStop(AttestSnapshot seen) {
+    private static Optional<FlowDecision<AttestStep>> unstartedStop(Ordered seen) {
         return seen.stop().recorded().flatMap(stop -> {
             if (seen.apply() instanceof ApplyRun.Starting starting
                     && !starting.podUid().isEmpty()) {
@@ -71,7 +69,7 @@ final class OrderFlow {
         });
     }
 
-    private static FlowDecision<AttestStep> beforeLock(AttestSnapshot seen, long order) {
+    private static FlowDecision<AttestStep> beforeLock(Ordered seen) {
         boolean waiting = seen.apply() instanceof ApplyRun.Starting
                 || seen.apply() instanceof ApplyRun.Started
                 || seen.apply() instanceof ApplyRun.Idle;
@@ -84,14 +82,14 @@ final class OrderFlow {
         return switch (seen.apply()) {
             case ApplyRun.Unreachable unreachable -> unreachable(unreachable);
             case ApplyRun.NotStarted not -> waits("approved; waiting for the apply run", Actor.HOLDPOINT);
-            case ApplyRun.Starting starting -> starting(seen, order, starting);
+            case ApplyRun.Starting starting -> starting(seen, starting);
             case ApplyRun.Requeuing(var stage) ->
                 stage == ApplyRun.Requeuing.Stage.REQUESTED
                         ? decision(new AttestStep.ConfirmRequeue(), REQUEUED, Actor.HOLDPOINT)
                         : waits(REQUEUED, Actor.HOLDPOINT);
             case ApplyRun.Stuck stuck -> stuck(stuck);
-            case ApplyRun.Started started -> intent(seen, order, started.podUid());
-            case ApplyRun.Idle idle -> idle(seen, order, idle);
+            case ApplyRun.Started started -> intent(seen, started.podUid());
+            case ApplyRun.Idle idle -> idle(seen, idle);
             case ApplyRun.Overdue overdue -> overdue(overdue);
             case ApplyRun.Finished finished -> remove(finished);
             case ApplyRun.Leaving leaving -> leaving(leaving);
@@ -100,7 +98,7 @@ final class OrderFlow {
     }
 
     /** It never stood in Applying. What was taken back and never claimed is withdrawn, which the controller says. */
-    private static FlowDecision<AttestStep> unapplied(AttestSnapshot seen, ApplyRun.Gone gone) {
+    private static FlowDecision<AttestStep> unapplied(Ordered seen, ApplyRun.Gone gone) {
         return switch (gone.claim()) {
             case HELD -> free(gone);
             case ENDED -> nothingDone("the apply run took the lock and ended before its engine was started");
@@ -132,9 +130,9 @@ final class OrderFlow {
         return decision(new AttestStep.MarkFailed(Done.NOTHING, why), why, Actor.REQUESTER);
     }
 
-    private static FlowDecision<AttestStep> starting(AttestSnapshot seen, long order, ApplyRun.Starting starting) {
+    private static FlowDecision<AttestStep> starting(Ordered seen, ApplyRun.Starting starting) {
         if (starting.hasNode() && seen.intent().isEmpty()) {
-            return intent(seen, order, starting.podUid());
+            return intent(seen, starting.podUid());
         }
         if (seen.withdrawn() && !starting.hasNode() && !starting.why().isEmpty()) {
             return starting.podUid().isEmpty()
@@ -176,9 +174,9 @@ final class OrderFlow {
     }
 
     /** It may take the lock at any moment, so it is not touched. */
-    private static FlowDecision<AttestStep> idle(AttestSnapshot seen, long order, ApplyRun.Idle idle) {
+    private static FlowDecision<AttestStep> idle(Ordered seen, ApplyRun.Idle idle) {
         if (seen.intent().isEmpty()) {
-            return intent(seen, order, idle.podUid());
+            return intent(seen, idle.podUid());
         }
         return waits(
                         "the apply pod was made at " + idle.since() + " and has not taken the lock; look at the pod "
@@ -219,7 +217,8 @@ final class OrderFlow {
                 .on(WaitReason.APPLY_POD);
     }
 
-    private static FlowDecision<AttestStep> intent(AttestSnapshot seen, long order, String podUid) {
+    private static FlowDecision<AttestStep> intent(Ordered seen, String podUid) {
+        long order = seen.order();
         if (podUid.isEmpty()) {
             return waits("waiting for the apply pod", Actor.HOLDPOINT);
         }
@@ -244,18 +243,10 @@ final class OrderFlow {
                 Actor.HOLDPOINT);
     }
 
-    static FlowDecision<AttestStep> applying(AttestSnapshot seen) {
-        if (seen.settings() instanceof SettingsStanding.NotInForce not) {
-            return orStop(
-                    seen,
-                    waits("applying, but its progress cannot be read: " + not.why(), Actor.PLATFORM)
-                            .on(WaitReason.SETTINGS));
-        }
-        return isOrderLost(seen) ? orderLost() : orStop(seen, underLock(seen));
-    }
-
-    private static boolean isOrderLost(AttestSnapshot seen) {
-        return seen.order().isEmpty() && seen.endRecorded();
+    static FlowDecision<AttestStep> applying(Applying seen) {
+        return seen.order().isEmpty() && seen.endRecorded()
+                ? orderLost()
+                : orStop(seen.stop(), seen.apply(), underLock(seen));
     }
 
     private static FlowDecision<AttestStep> orderLost() {
@@ -266,7 +257,7 @@ final class OrderFlow {
                 Actor.REQUESTER);
     }
 
-    private static FlowDecision<AttestStep> underLock(AttestSnapshot seen) {
+    private static FlowDecision<AttestStep> underLock(Applying seen) {
         return switch (seen.apply()) {
             case ApplyRun.Unreachable unreachable -> unreachable(unreachable);
             case ApplyRun.Finished finished -> remove(finished);
@@ -299,7 +290,7 @@ final class OrderFlow {
         };
     }
 
-    private static FlowDecision<AttestStep> granted(AttestSnapshot seen, FlowDecision<AttestStep> otherwise) {
+    private static FlowDecision<AttestStep> granted(Applying seen, FlowDecision<AttestStep> otherwise) {
         return seen.granted()
                 ? decision(new AttestStep.DropGrant(), "applying: state lock acquired", Actor.HOLDPOINT)
                 : seen.stop().recorded().map(OrderFlow::stopping).orElse(otherwise);

@@ -2,12 +2,6 @@ package dev.holdpoint.core.flow;
 
 /** The result of comparing the preview commit in Git with the attestor's own derivation. */
 public sealed interface PreviewCheck {
-    /** The plan is not rendered yet. */
-    record None() implements PreviewCheck {}
-
-    /** The branch with it is not there any more. */
-    record Gone() implements PreviewCheck {}
-
     /** Every byte is the same. */
     record Same() implements PreviewCheck {}
 

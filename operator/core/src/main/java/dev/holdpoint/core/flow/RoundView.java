@@ -13,8 +13,4 @@ import java.util.Optional;
  * @param ahead the first change in the stack's line, if that comes before this one
  */
 public record RoundView(
-        List<Rejection> rejections, boolean everRejected, boolean approvable, LazyFact<Optional<String>> ahead) {
-    public static RoundView alone() {
-        return new RoundView(List.of(), false, false, new LazyFact<>(Optional::empty));
-    }
-}
+        List<Rejection> rejections, boolean everRejected, boolean approvable, LazyFact<Optional<String>> ahead) {}

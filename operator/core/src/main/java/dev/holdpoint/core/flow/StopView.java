@@ -12,8 +12,4 @@ import java.util.Optional;
 public record StopView(Optional<Stop> recorded, boolean reported, LazyFact<Boolean> requested) {
     /** @param words who did what, such as {@code ada stopped the apply} */
     public record Stop(String words, boolean kill) {}
-
-    public static StopView none() {
-        return new StopView(Optional.empty(), false, new LazyFact<>(() -> false));
-    }
 }

@@ -52,6 +52,14 @@ class FlowTranscriptTest {
     }
 
     @Test
+    void a_round_that_cannot_be_counted_waits_for_the_next_one() {
+        var facts = Map.of("stage", "AWAITING_APPROVAL", "stale", "the plan of this round is gone", "count", "none");
+
+        assertThat(show(AttestFlow.decide(Transcript.attestor(facts))))
+                .isEqualTo("Wait | the plan of this round is gone | holdpoint");
+    }
+
+    @Test
     void every_step_and_every_stage_is_in_a_transcript() {
         Set<String> seen = new HashSet<>();
         List.of("controller.txt", "attestor.txt")

@@ -56,8 +56,8 @@ final class Transcript {
         SourceStatus source = source(f.getOrDefault("source", "built"));
         ApplyRun apply = apply(f.getOrDefault("apply", "none"));
         Optional<String> failure = Optional.ofNullable(f.get("failure"));
-        if (settings(f) instanceof SettingsStanding.NotInForce settings) {
-            return new ControllerSnapshot.Unverified(change, settings, failure);
+        if (f.containsKey("unsigned")) {
+            return new ControllerSnapshot.Unverified(change, settings(f), failure);
         }
         if (phase == FlowPhase.APPROVED && !(apply instanceof ApplyRun.NotStarted)) {
             return new ControllerSnapshot.ApplyStarted(change, apply, "WINDOW".equals(f.get("cause")));
@@ -181,38 +181,71 @@ final class Transcript {
     }
 
     static AttestSnapshot attestor(Map<String, String> f) {
-        return new AttestSnapshot(
-                FlowPhase.valueOf(f.getOrDefault("stage", "NEW")),
-                Integer.parseInt(f.getOrDefault("round", "1")),
-                f.containsKey("withdrawal"),
-                settings(f),
-                run(f.getOrDefault("render", "none")),
-                derived(f.getOrDefault("derived", "none")),
-                basis(f),
+        FlowPhase phase = FlowPhase.valueOf(f.getOrDefault("stage", "NEW"));
+        if (f.containsKey("unsigned")) {
+            boolean stoppable = phase == FlowPhase.APPROVED || phase == FlowPhase.APPLYING;
+            return new AttestSnapshot.Unverified(
+                    phase, settings(f), stoppable ? Optional.of(stop(f)) : Optional.empty());
+        }
+        boolean granted = yes(f, "granted");
+        boolean recorded = yes(f, "recorded");
+        Optional<Long> order = Optional.ofNullable(f.get("order")).map(Long::valueOf);
+        ApplyRun apply = apply(f.getOrDefault("apply", "none"));
+        return switch (phase) {
+            case NEW, PENDING, OPEN, PLANNING, REVIEWED, DRAFTED -> new AttestSnapshot.Early(phase, granted);
+            case REFUSED -> new AttestSnapshot.Refused(granted, "new".equals(f.get("refusal")));
+            case AWAITING_APPROVAL, REJECTED ->
+                counting(f, new AttestSnapshot.OpenRound(phase, mode(f), granted), order);
+            case APPROVED ->
+                order.isEmpty()
+                        ? new AttestSnapshot.Unordered(recorded)
+                        : new AttestSnapshot.Ordered(
+                                order.get(),
+                                mode(f),
+                                f.containsKey("withdrawal"),
+                                Integer.parseInt(f.getOrDefault("unrecorded", "0")),
+                                apply,
+                                Optional.ofNullable(f.get("intent")),
+                                expensive(f, "held").map(why -> new Hold(why, Actor.PLATFORM, WaitReason.PAUSE)),
+                                stop(f));
+            case APPLYING -> new AttestSnapshot.Applying(order, recorded, granted, apply, stop(f));
+            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED ->
+                new AttestSnapshot.Ended(
+                        phase, 1, order, granted, apply, recorded, yes(f, "merged"), yes(f, "unmerged"));
+        };
+    }
+
+    private static AttestSnapshot counting(
+            Map<String, String> f, AttestSnapshot.OpenRound round, Optional<Long> order) {
+        AttestSnapshot.Count count = new AttestSnapshot.Count(
                 Integer.parseInt(f.getOrDefault("unrecorded", "0")),
                 ballot(f.getOrDefault("ballot", "0/2")),
-                Optional.ofNullable(f.get("held"))
-                        .filter(why -> !why.equals("no"))
-                        .map(why -> new Hold(why, Actor.PLATFORM, WaitReason.PAUSE)),
-                Optional.ofNullable(f.get("order")).map(Long::valueOf),
-                f.getOrDefault("granted", "no").equals("yes"),
-                apply(f.getOrDefault("apply", "none")),
-                Optional.ofNullable(f.get("intent")),
-                f.getOrDefault("recorded", "no").equals("yes"),
-                f.getOrDefault("refusal", "recorded").equals("new"),
-                f.getOrDefault("merged", "no").equals("yes"),
-                f.getOrDefault("unmerged", "no").equals("yes"),
-                new LazyFact<>(() -> group(f).beforeOrder("app")),
-                new StopView(
-                        expensive(f, "stop").map(words -> new StopView.Stop(words, words.contains("kill"))),
-                        "yes".equals(f.get("marked")),
-                        new LazyFact<>(() -> expensive(f, "request").isPresent())),
-                mode(f),
                 new RoundView(
                         List.of(),
-                        "yes".equals(f.get("answered")),
-                        "yes".equals(f.get("approvable")),
+                        yes(f, "answered"),
+                        yes(f, "approvable"),
                         new LazyFact<>(() -> expensive(f, "ahead"))));
+        Optional<String> stale = basis(f).stale();
+        if (stale.isPresent()) {
+            return "none".equals(f.get("count"))
+                    ? new AttestSnapshot.Uncountable(round, stale.get())
+                    : new AttestSnapshot.Outdated(round, stale.get(), count);
+        }
+        String derived = f.getOrDefault("derived", "none");
+        return switch (derived) {
+            case "none" -> new AttestSnapshot.Unrendered(round, run(f.getOrDefault("render", "none")));
+            case "gone" -> new AttestSnapshot.BranchGone(round);
+            default ->
+                new AttestSnapshot.Rendered(
+                        round, derived(derived), count, order, new LazyFact<>(() -> group(f).beforeOrder("app")));
+        };
+    }
+
+    private static StopView stop(Map<String, String> f) {
+        return new StopView(
+                expensive(f, "stop").map(words -> new StopView.Stop(words, words.contains("kill"))),
+                yes(f, "marked"),
+                new LazyFact<>(() -> expensive(f, "request").isPresent()));
     }
 
     private static StackMode mode(Map<String, String> f) {
@@ -246,10 +279,8 @@ final class Transcript {
         return Instant.parse(f.getOrDefault("now", "2026-11-20T12:00:00Z"));
     }
 
-    private static SettingsStanding settings(Map<String, String> f) {
-        return f.containsKey("unsigned")
-                ? new SettingsStanding.NotInForce(f.get("unsigned"))
-                : new SettingsStanding.InForce("s1");
+    private static UnverifiedSettings settings(Map<String, String> f) {
+        return new UnverifiedSettings(f.get("unsigned"), Actor.PLATFORM);
     }
 
     private static Basis basis(Map<String, String> f) {
@@ -357,8 +388,6 @@ final class Transcript {
     private static PreviewCheck derived(String text) {
         String[] parts = text.split(":", 2);
         return switch (parts[0]) {
-            case "none" -> new PreviewCheck.None();
-            case "gone" -> new PreviewCheck.Gone();
             case "same" -> new PreviewCheck.Same();
             case "differs" -> new PreviewCheck.Differs(parts[1]);
             default -> throw new IllegalArgumentException("derived " + text);

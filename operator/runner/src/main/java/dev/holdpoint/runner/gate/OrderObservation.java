@@ -172,12 +172,6 @@ final class OrderObservation {
             case PreviewCheck.Differs differs -> {
                 return Look.stops(differs.what());
             }
-            case PreviewCheck.None none -> {
-                return Look.stops("the review could not be recomputed");
-            }
-            case PreviewCheck.Gone gone -> {
-                return Look.stops("its branch is gone");
-            }
             case PreviewCheck.Same same -> {
                 // Goes on below.
             }

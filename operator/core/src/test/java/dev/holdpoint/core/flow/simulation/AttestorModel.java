@@ -11,44 +11,18 @@ import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.PreviewCheck;
 import dev.holdpoint.core.flow.RoundView;
 import dev.holdpoint.core.flow.Run;
-import dev.holdpoint.core.flow.SettingsStanding;
 import dev.holdpoint.core.flow.StopView;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.flow.pullrequest.PullState;
 import dev.holdpoint.core.flow.simulation.Change.Pod;
+import java.util.List;
 import java.util.Optional;
 
 /** Observes and performs for the attestor's flow, and plays the pods of a change. */
 record AttestorModel(World world, Change change) {
     void reconcile() {
         Change.Round round = change.round;
-        boolean approved = round.plan != null
-                && change.numberRecorded
-                && change.pull.approvals.stream()
-                        .anyMatch(it -> it.commit().plans().contains(round.plan.id()));
-        FlowDecision<AttestStep> decision = world.flows.attestor.apply(new AttestSnapshot(
-                change.phase,
-                change.number,
-                change.withdrawal.isPresent(),
-                new SettingsStanding.InForce(""),
-                new Run.NotStarted(1),
-                round.verified ? new PreviewCheck.Same() : new PreviewCheck.None(),
-                world.basis(change),
-                approved && !round.approvalRecorded ? 1 : 0,
-                approved ? new BallotView.Granted(1) : new BallotView.Pending(0, 1),
-                Optional.empty(),
-                Optional.of(round.order).filter(order -> order > 0),
-                change.granted,
-                world.applyRun(change),
-                Optional.of("pod").filter(any -> round.named),
-                change.endRecorded,
-                false,
-                change.partial || world.isMerged(change),
-                change.equals(world.state(change).unmerged),
-                World.fact(Optional.empty()),
-                StopView.none(),
-                StackMode.ENFORCE,
-                RoundView.alone()));
+        FlowDecision<AttestStep> decision = world.flows.attestor.apply(snapshot());
         AttestStep step = decision.step();
         change.awaitsUpdate = step instanceof AttestStep.NumberOrder
                 && change.pull != null
@@ -62,6 +36,65 @@ record AttestorModel(World world, Change change) {
         if (held.isEmpty()) {
             world.step(change, step, () -> perform(step));
         }
+    }
+
+    private AttestSnapshot snapshot() {
+        Change.Round round = change.round;
+        boolean approved = round.plan != null
+                && change.numberRecorded
+                && change.pull.approvals.stream()
+                        .anyMatch(it -> it.commit().plans().contains(round.plan.id()));
+        int unrecorded = approved && !round.approvalRecorded ? 1 : 0;
+        Optional<Long> order = Optional.of(round.order).filter(it -> it > 0);
+        StopView stop = new StopView(Optional.empty(), false, World.fact(false));
+        return switch (change.phase) {
+            case NEW, PENDING, OPEN, PLANNING, REVIEWED, DRAFTED ->
+                new AttestSnapshot.Early(change.phase, change.granted);
+            case REFUSED -> new AttestSnapshot.Refused(change.granted, false);
+            case AWAITING_APPROVAL, REJECTED ->
+                counting(
+                        new AttestSnapshot.Count(
+                                unrecorded,
+                                approved ? new BallotView.Granted(1) : new BallotView.Pending(0, 1),
+                                new RoundView(List.of(), false, false, World.fact(Optional.empty()))),
+                        order);
+            case APPROVED ->
+                order.isEmpty()
+                        ? new AttestSnapshot.Unordered(change.endRecorded)
+                        : new AttestSnapshot.Ordered(
+                                order.get(),
+                                StackMode.ENFORCE,
+                                change.withdrawal.isPresent(),
+                                unrecorded,
+                                world.applyRun(change),
+                                Optional.of("pod").filter(any -> round.named),
+                                Optional.empty(),
+                                stop);
+            case APPLYING ->
+                new AttestSnapshot.Applying(order, change.endRecorded, change.granted, world.applyRun(change), stop);
+            case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED ->
+                new AttestSnapshot.Ended(
+                        change.phase,
+                        change.number,
+                        order,
+                        change.granted,
+                        world.applyRun(change),
+                        change.endRecorded,
+                        change.partial || world.isMerged(change),
+                        change.equals(world.state(change).unmerged));
+        };
+    }
+
+    private AttestSnapshot counting(AttestSnapshot.Count count, Optional<Long> order) {
+        AttestSnapshot.OpenRound round = new AttestSnapshot.OpenRound(change.phase, StackMode.ENFORCE, change.granted);
+        Optional<String> stale = world.basis(change).stale();
+        if (stale.isPresent()) {
+            return new AttestSnapshot.Outdated(round, stale.get(), count);
+        }
+        return change.round.verified
+                ? new AttestSnapshot.Rendered(
+                        round, new PreviewCheck.Same(), count, order, World.fact(Optional.empty()))
+                : new AttestSnapshot.Unrendered(round, new Run.NotStarted(1));
     }
 
     private Optional<Hold> branchRules() {
