@@ -423,6 +423,10 @@ spec:
                             minimum: 0.0
                             type: integer
                         type: object
+                      outsideWrites:
+                        description: "The outside writes and take-ins since that commit was applied, in words. The commit lacks their edits."
+                        maxLength: 1000
+                        type: string
                       resources:
                         description: "The first 50 of them, those changed outside Holdpoint first."
                         items:

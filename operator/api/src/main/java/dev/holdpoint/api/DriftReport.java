@@ -9,6 +9,7 @@ import java.util.List;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public final class DriftReport {
     public static final int MAX_LISTED = 50;
+    public static final int LONGEST_OUTSIDE_WRITES = 1000;
 
     @Size(max = 32)
     @JsonPropertyDescription("The time of the check, in RFC 3339 format.")
@@ -30,4 +31,9 @@ public final class DriftReport {
 
     @JsonPropertyDescription("Later commits of the base branch that change the stack's inputs. They are not drift.")
     public Integer unappliedCommits;
+
+    @Size(max = LONGEST_OUTSIDE_WRITES)
+    @JsonPropertyDescription(
+            "The outside writes and take-ins since that commit was applied, in words. The commit lacks their edits.")
+    public String outsideWrites;
 }

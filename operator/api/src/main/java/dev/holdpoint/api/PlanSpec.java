@@ -90,4 +90,9 @@ public final class PlanSpec {
     @JsonPropertyDescription(
             "True if the cluster hardening policies were in Audit when the plan was made. The review says so.")
     public Boolean hardeningInAudit;
+
+    @Size(max = 32)
+    @JsonPropertyDescription(
+            "The upstream stacks whose state was written outside Holdpoint, and not taken in, when the plan was made.")
+    public List<@Size(max = 63) String> outdatedUpstreams;
 }

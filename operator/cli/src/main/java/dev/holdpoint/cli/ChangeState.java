@@ -9,13 +9,17 @@ import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.ports.change.ChangeOrigin;
+import dev.holdpoint.review.RuleBook;
 import dev.holdpoint.review.text.ApproverCommand;
 import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.Sentences;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads a change's status for the commands that follow it. */
 public final class ChangeState {
@@ -115,21 +119,37 @@ public final class ChangeState {
         return Sentences.visible(ChangeProgress.of(change).message());
     }
 
-    /** The refusing findings with their remedies, each on a new line; without any, the status message after a space. */
+    /** The findings that refuse the plan or say that it undoes a person's work, with their remedies, each on a new line; without any, the status message after a space. */
     public static String reasons(InfrastructureChange change) {
         List<FindingStatus> findings = change.getStatus() == null
                 ? List.of()
                 : Objects.requireNonNullElse(change.getStatus().findings, List.of());
-        StringBuilder text = new StringBuilder();
+        if (findings.stream().noneMatch(ChangeState::refuses)) {
+            return " " + message(change);
+        }
+        return withRemedies(Stream.concat(
+                        findings.stream().filter(it -> RuleBook.undoesWork(it.rule)),
+                        findings.stream().filter(ChangeState::refuses)))
+                .map(line -> "\n" + line)
+                .collect(Collectors.joining());
+    }
+
+    private static boolean refuses(FindingStatus finding) {
+        return "refuse".equals(finding.severity);
+    }
+
+    /** Indented lines, in which no step is repeated. */
+    public static Stream<String> withRemedies(Stream<FindingStatus> findings) {
+        List<String> lines = new ArrayList<>();
         Set<String> said = new HashSet<>();
-        findings.stream().filter(finding -> "refuse".equals(finding.severity)).forEach(finding -> {
-            text.append("\n  ")
-                    .append(Sentences.visible(finding.rule + (finding.address == null ? "" : " " + finding.address)
-                            + ": " + finding.saw));
+        findings.forEach(finding -> {
+            lines.add("  "
+                    + Sentences.visible(finding.rule + (finding.address == null ? "" : " " + finding.address) + ": "
+                            + finding.saw));
             Objects.requireNonNullElse(finding.remedy, List.<String>of()).stream()
                     .filter(said::add)
-                    .forEach(step -> text.append("\n    ").append(Sentences.visible(step)));
+                    .forEach(step -> lines.add("    " + Sentences.visible(step)));
         });
-        return text.isEmpty() ? " " + message(change) : text.toString();
+        return lines.stream();
     }
 }

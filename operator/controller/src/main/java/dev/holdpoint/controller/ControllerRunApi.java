@@ -25,6 +25,7 @@ import dev.holdpoint.reconcile.runs.RunApiDependencies;
 import dev.holdpoint.reconcile.runs.RunRoles;
 import dev.holdpoint.reconcile.state.StateImports;
 import dev.holdpoint.reconcile.state.StateRestores;
+import dev.holdpoint.reconcile.state.UpstreamOutputs;
 import dev.holdpoint.review.derive.EngineUpgrade;
 import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.StackEngine;
@@ -331,6 +332,8 @@ final class ControllerRunApi implements RunApi {
                 .label();
         spec.ledger = context.history().head().hex();
         spec.hardeningInAudit = ports.admissionHealth().enforcesHardening().orElse(true) ? null : true;
+        List<String> outdated = new UpstreamOutputs(ports).outdated(context);
+        spec.outdatedUpstreams = outdated.isEmpty() ? null : outdated;
         spec.changeCommit = from.standing().changeCommit();
         spec.settings = context.settings().digest().hex();
         return spec;

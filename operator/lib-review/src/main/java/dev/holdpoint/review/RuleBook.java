@@ -45,6 +45,11 @@ public final class RuleBook {
         return GROUPS.getOrDefault(name, Rule.Group.ATTENTION);
     }
 
+    /** Whether a finding says that the plan takes back what a person did outside Holdpoint. */
+    public static boolean undoesWork(String name) {
+        return group(name) == Rule.Group.UNDONE_WORK;
+    }
+
     /** The names of the verdict's rules, in the order of judging. */
     public static List<String> names() {
         return Checks.rules().stream().map(Rule::name).toList();

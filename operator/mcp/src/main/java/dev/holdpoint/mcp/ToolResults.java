@@ -9,10 +9,12 @@ import dev.holdpoint.cli.follow.ChangeReport;
 import dev.holdpoint.cli.follow.ChangeStanding;
 import dev.holdpoint.cli.propose.DeclaringCommand;
 import dev.holdpoint.core.flow.WaitReason;
+import dev.holdpoint.review.RuleBook;
 import dev.holdpoint.review.text.DiffBlocks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The results of the tools. */
 final class ToolResults {
@@ -127,7 +129,18 @@ final class ToolResults {
             if (status.draft() != null && status.state() == ChangeStanding.needs_approval) {
                 return "A person must allow these edits before they are planned, and nobody is told about a draft. Give the user the review link, or call ready_change.";
             }
-            return switch (status.state()) {
+            boolean open = Set.of(ChangeStanding.draft, ChangeStanding.needs_approval, ChangeStanding.needs_revision)
+                    .contains(status.state());
+            if (open && status.findings().stream().anyMatch(it -> RuleBook.undoesWork(it.rule()))) {
+                return "The plan undoes changes that were made outside Holdpoint. Tell the user what the findings name, and follow their"
+                        + " remedies to keep those changes. Only the user can decide to undo them. "
+                        + usual(status.state());
+            }
+            return usual(status.state());
+        }
+
+        private static String usual(ChangeStanding state) {
+            return switch (state) {
                 case draft ->
                     "Read the diff and the findings. If they are what you intend, call ready_change. Otherwise edit the files and call revise_change, or call withdraw_change.";
                 case working -> "Holdpoint is working on the change. Call wait_for_change.";

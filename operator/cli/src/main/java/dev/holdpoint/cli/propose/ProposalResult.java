@@ -11,6 +11,7 @@ import dev.holdpoint.cli.ReportedWait;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.ports.change.ChangeOrigin;
+import dev.holdpoint.review.RuleBook;
 import dev.holdpoint.review.text.ChangeProgress;
 import dev.holdpoint.review.text.UncoveredStacks;
 import java.util.List;
@@ -92,9 +93,12 @@ record ProposalResult(
         return Stream.of(
                         Stream.ofNullable(diff).flatMap(it -> ("\n" + it + "\n\n").lines()),
                         findings.stream()
-                                .filter(it -> readyCommand != null && "ask".equals(it.severity))
+                                .filter(it -> readyCommand != null
+                                        && "ask".equals(it.severity)
+                                        && !RuleBook.undoesWork(it.rule))
                                 .map(it -> "Finding: " + it.rule + (it.address == null ? "" : " " + it.address) + ": "
                                         + it.saw),
+                        undoneWork(),
                         Stream.concat(
                                         status,
                                         Stream.ofNullable(waiting)
@@ -102,5 +106,16 @@ record ProposalResult(
                                                 .flatMap(ReportedWait::lines))
                                 .filter(line -> !line.isEmpty()))
                 .flatMap(Function.identity());
+    }
+
+    /** The error of a refused change has these findings. */
+    private Stream<String> undoneWork() {
+        List<FindingStatus> undone =
+                findings.stream().filter(it -> RuleBook.undoesWork(it.rule)).toList();
+        return undone.isEmpty() || phase == Phase.Refused
+                ? Stream.empty()
+                : Stream.concat(
+                        Stream.of("Warning: this plan undoes changes made outside Holdpoint."),
+                        ChangeState.withRemedies(undone.stream()));
     }
 }

@@ -5,6 +5,9 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.controller.runs.RunDriver;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Run;
+import dev.holdpoint.core.ledger.OutsideWrites;
+import dev.holdpoint.core.text.Excerpt;
+import dev.holdpoint.core.verdict.input.OutsideWrite;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.run.RunApi;
 import dev.holdpoint.ports.run.RunKind;
@@ -26,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 
 /**
  * One drift check: a plan run, then a render run. The plan stays in this object and is never stored, so nothing can approve or apply
@@ -94,6 +98,11 @@ final class DriftCheck implements RunApi {
                                 inputs.tree()),
                         context.settings().policySpecs());
         report.commit = inputs.commit();
+        String outside = OutsideWrites.of(context.history(), context.stack()).stream()
+                .filter(it -> it.status() != OutsideWrite.Status.DISCARDED)
+                .map(OutsideWrite::words)
+                .collect(Collectors.joining(" and "));
+        report.outsideWrites = outside.isEmpty() ? null : Excerpt.of(outside, DriftReport.LONGEST_OUTSIDE_WRITES);
         report.unappliedCommits = inputs.unapplied().commits().size();
         return report;
     }

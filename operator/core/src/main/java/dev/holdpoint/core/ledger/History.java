@@ -4,6 +4,7 @@ import dev.holdpoint.core.approval.Recorded;
 import dev.holdpoint.core.approval.SettingsDocument;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.verdict.input.OrderEffects;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,14 @@ public interface History {
                         .flatMap(order -> approval(order.place()))
                         .filter(PlanApproved::isPartial)
                         .isEmpty();
+    }
+
+    /** The summary of a change's order. It is empty without an order, and for an order of an early release. */
+    default OrderEffects effects(ChangeEnded end) {
+        return end.order()
+                .flatMap(order -> approval(order.place()))
+                .flatMap(PlanApproved::effects)
+                .orElse(OrderEffects.NONE);
     }
 
     /** The newest state of this stack that any end of a change shows; empty when none does. */

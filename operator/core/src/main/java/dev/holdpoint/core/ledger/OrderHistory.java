@@ -1,7 +1,6 @@
 package dev.holdpoint.core.ledger;
 
 import dev.holdpoint.core.approval.ApprovalStatement;
-import dev.holdpoint.core.verdict.input.BaseDifference;
 import dev.holdpoint.core.verdict.input.EarlierOrders;
 import dev.holdpoint.core.verdict.input.OrderEffects;
 import java.time.Duration;
@@ -78,7 +77,6 @@ public record OrderHistory(History history, String stack, String uid, Instant pl
                                 .map(effects -> new EarlierOrders.Unfinished(it.change(), continued.test(it), effects))
                                 .stream())
                         .toList(),
-                BaseDifference.NONE,
                 recent(orders));
     }
 

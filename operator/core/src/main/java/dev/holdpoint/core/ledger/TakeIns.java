@@ -21,6 +21,20 @@ public record TakeIns(History history) {
      */
     public record Named(long entry, String stack, String change, OutsideState outside) {}
 
+    /** The pull requests that one stack waits for. */
+    private static final class Waits {
+        private final SortedSet<Long> numbers = new TreeSet<>();
+        /** Those of take-ins since the last full apply that list their blocks, so that the next one shows whether it has their edits. */
+        private final Set<Long> provable = new HashSet<>();
+
+        private void add(long number, OrderEffects takeIn) {
+            numbers.add(number);
+            if (!takeIn.of(OrderEffects.Kind.STATE).isEmpty()) {
+                provable.add(number);
+            }
+        }
+    }
+
     /** The last import or take-in of a stack. Empty if it had none, or only an import under an earlier release. */
     public Optional<Named> last(String stack) {
         return history.proven().reversed().stream()
@@ -36,16 +50,16 @@ public record TakeIns(History history) {
 
     /** The same after these first entries. */
     public SortedSet<Long> awaited(String stack, List<Proven> entries) {
-        Map<String, SortedSet<Long>> awaited = new HashMap<>();
+        Map<String, Waits> awaited = new HashMap<>();
         Set<String> paused = new HashSet<>();
         Set<String> lost = new HashSet<>();
         entries.forEach(proven -> follow(proven, awaited, paused, lost));
-        return awaited.getOrDefault(stack, new TreeSet<>());
+        return awaited.getOrDefault(stack, new Waits()).numbers;
     }
 
     /** The numbers of the entries that the answers rest on, which a checkpoint must carry. */
     Set<Long> decisive() {
-        Map<String, SortedSet<Long>> awaited = new HashMap<>();
+        Map<String, Waits> awaited = new HashMap<>();
         Set<String> paused = new HashSet<>();
         Set<String> lost = new HashSet<>();
         Set<Long> numbers = new HashSet<>();
@@ -63,7 +77,7 @@ public record TakeIns(History history) {
      * @param paused the waiting stacks that were paused since
      * @param lost the waiting stacks whose backend was lost since
      */
-    private boolean follow(Proven proven, Map<String, SortedSet<Long>> awaited, Set<String> paused, Set<String> lost) {
+    private boolean follow(Proven proven, Map<String, Waits> awaited, Set<String> paused, Set<String> lost) {
         paused.retainAll(awaited.keySet());
         lost.retainAll(awaited.keySet());
         Optional<Named> named = named(proven);
@@ -72,8 +86,8 @@ public record TakeIns(History history) {
             named.get()
                     .outside()
                     .pullRequest()
-                    .ifPresent(number -> awaited.computeIfAbsent(named.get().stack(), any -> new TreeSet<>())
-                            .add(number));
+                    .ifPresent(number -> awaited.computeIfAbsent(named.get().stack(), any -> new Waits())
+                            .add(number, history.effects((ChangeEnded) proven.fact())));
             return true;
         }
         if (awaited.isEmpty()) {
@@ -108,14 +122,22 @@ public record TakeIns(History history) {
                         .isPresent();
     }
 
-    /** Any other change got its order only because the forge showed all awaited pull requests as merged. */
-    private static boolean merged(PlanApproved order, Map<String, SortedSet<Long>> awaited) {
-        SortedSet<Long> numbers = awaited.get(order.place().stack());
-        if (numbers == null) {
+    /**
+     * An apply that undid nothing had the edits of every take-in. A change that no take-in named got its order only because the forge
+     * showed all awaited pull requests as merged.
+     */
+    private static boolean merged(PlanApproved order, Map<String, Waits> awaited) {
+        Waits waits = awaited.get(order.place().stack());
+        if (waits == null) {
             return false;
         }
         Set<String> own = order.summed(OrderEffects.Kind.PULL_REQUEST);
-        if (!numbers.removeIf(number -> own.contains(number.toString())) || numbers.isEmpty()) {
+        boolean named = waits.numbers.removeIf(number -> own.contains(number.toString()));
+        if (order.summed(OrderEffects.Kind.UNDOES).isEmpty()) {
+            waits.numbers.removeAll(waits.provable);
+        }
+        waits.provable.clear();
+        if (!named || waits.numbers.isEmpty()) {
             awaited.remove(order.place().stack());
         }
         return true;

@@ -14,6 +14,8 @@ public record Rule(String name, Group group, String when, String outcome, String
     public enum Group {
         /** The lists of destroyed and forgotten resources say the same, so the review omits the finding. */
         LOST_RESOURCES,
+        /** The plan takes back what a person did outside Holdpoint. The review says that first. */
+        UNDONE_WORK,
         REMOVED_CONTENT,
         WEAKER_PROTECTION,
         EXPOSURE,

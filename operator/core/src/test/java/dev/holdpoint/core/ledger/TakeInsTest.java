@@ -65,16 +65,85 @@ class TakeInsTest {
                         Optional.of(new ChangeEnded.StateMove("lineage", orders, orders + 1)),
                         Optional.empty(),
                         "",
-                        Optional.empty(),
+                        outside.filter(it -> !it.equals(IMPORT)).map(any -> "the outside state"),
                         Optional.empty(),
                         outside));
     }
 
-    private List<TakeIns> readers() {
+    private List<History> histories() {
         book.add(Checkpoint.after(book.history(), "a".repeat(40), CheckpointNeeds.since(LATER)), LATER);
-        return List.of(
-                new TakeIns(book.history()),
-                new TakeIns(((Chain.Result.Sound) Chain.resume(book.entries.getLast())).history()));
+        return List.of(book.history(), ((Chain.Result.Sound) Chain.resume(book.entries.getLast())).history());
+    }
+
+    private List<TakeIns> readers() {
+        return histories().stream().map(TakeIns::new).toList();
+    }
+
+    private void takeIn(long pullRequest, String block) {
+        run(
+                ChangeEnded.End.APPLIED,
+                OrderEffects.NONE
+                        .with(OrderEffects.Kind.STATE, Stream.of(OrderEffects.TAKE_IN))
+                        .withAddresses(OrderEffects.Kind.CHANGED_OUTSIDE, Stream.of(block)),
+                Optional.of(new OutsideState(Optional.of(Book.digest("object")), false, Optional.of(pullRequest))));
+    }
+
+    private void writtenOutside() {
+        book.add(new BackendRecorded(
+                Book.STACK,
+                "s3://states/shop",
+                List.of(),
+                BackendMode.FOREIGN_WRITE,
+                Optional.of(Book.digest("object"))));
+    }
+
+    private void assertOutside(String... writes) {
+        assertThat(histories())
+                .allSatisfy(history -> assertThat(OutsideWrites.of(history, Book.STACK))
+                        .map(it -> it.status() + " " + it.pullRequest().orElse(0L) + " " + it.blocks())
+                        .containsExactly(writes));
+    }
+
+    @Test
+    void take_ins_outlast_a_resume_and_a_failed_apply_and_cover_the_writes_before_them() {
+        writtenOutside();
+        takeIn(12, "a.a[0]");
+        resume(Book.STACK);
+        run(ChangeEnded.End.FAILED, pullRequest(12), Optional.empty());
+        takeIn(14, "b.b");
+        writtenOutside();
+        assertOutside("TAKEN_IN 12 [a.a]", "TAKEN_IN 14 [b.b]", "PENDING 0 []");
+    }
+
+    @Test
+    void a_full_apply_ends_the_take_ins_before_it() {
+        writtenOutside();
+        takeIn(12, "a.a");
+        apply(Optional.empty());
+        apply(Optional.empty());
+        assertOutside();
+    }
+
+    @Test
+    void an_apply_that_undid_nothing_ends_every_wait_except_that_of_an_earlier_release() {
+        takeIn(10);
+        takeIn(12, "a.a");
+        takeIn(14, "b.b");
+        run(ChangeEnded.End.APPLIED, pullRequest(14), Optional.empty());
+        assertAwaited(10L);
+    }
+
+    @Test
+    void after_an_apply_that_undid_a_take_in_each_pull_request_ends_its_own_wait() {
+        takeIn(12, "a.a");
+        takeIn(14, "b.b");
+        takeIn(16, "c.c");
+        run(
+                ChangeEnded.End.APPLIED,
+                pullRequest(12).with(OrderEffects.Kind.UNDOES, Stream.of("agents/change-2")),
+                Optional.empty());
+        run(ChangeEnded.End.APPLIED, pullRequest(14), Optional.empty());
+        assertAwaited(16L);
     }
 
     @Test

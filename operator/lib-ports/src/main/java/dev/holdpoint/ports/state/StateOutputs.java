@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -62,6 +63,28 @@ public final class StateOutputs {
                         .properties()
                         .forEach(output -> outputs.put(output.getKey(), output(output.getValue(), secrets))));
         return JSON.createObjectNode().setAll(outputs).toString();
+    }
+
+    /** The names of the outputs that only one of two states has, or that have different values. */
+    public static Set<String> changed(byte[] before, byte[] after) {
+        Map<String, JsonNode> old = values(before);
+        Map<String, JsonNode> now = values(after);
+        Set<String> names = new HashSet<>(old.keySet());
+        names.addAll(now.keySet());
+        names.removeIf(name -> Objects.equals(old.get(name), now.get(name)));
+        return names;
+    }
+
+    private static Map<String, JsonNode> values(byte[] state) {
+        Map<String, JsonNode> values = new HashMap<>();
+        read(
+                state,
+                "outputs",
+                json -> JSON.<JsonNode>readTree(json)
+                        .properties()
+                        .forEach(output ->
+                                values.put(output.getKey(), output.getValue().path("value"))));
+        return values;
     }
 
     private static JsonNode output(JsonNode stored, Set<String> secrets) {

@@ -15,19 +15,23 @@ import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Actor;
+import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Interventions;
 import dev.holdpoint.core.ledger.OrderHistory;
+import dev.holdpoint.core.ledger.OutsideWrites;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.TakeIns;
 import dev.holdpoint.core.text.CommandText;
 import dev.holdpoint.core.verdict.input.EarlierOrders;
 import dev.holdpoint.core.verdict.input.OrderEffects;
+import dev.holdpoint.core.verdict.input.OutsideWrite;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.git.LedgerReader;
 import dev.holdpoint.ports.git.Refs;
@@ -44,6 +48,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -220,9 +225,7 @@ public record ChangeContext(
         ChangeSpec spec = change.getSpec();
         return orders(plan)
                 .read(
-                        AutoApprovalHistory.upTo(
-                                history.proven(),
-                                Optional.ofNullable(plan.getSpec().ledger).flatMap(Sha256::tryParse)),
+                        atPlan(plan),
                         plan.getSpec().round,
                         Objects.requireNonNullElse(plan.getSpec().serial, 0L),
                         apply -> ChangeOrigin.of(spec) instanceof ChangeOrigin.PullRequest pull
@@ -232,13 +235,38 @@ public record ChangeContext(
                                 : apply.change()
                                         .equals(new ChangeId(
                                                         change.getMetadata().getNamespace(), spec.supersedes)
-                                                .toString()));
+                                                .toString()))
+                .after(
+                        outsideWrites(atPlan(plan)),
+                        Objects.requireNonNullElse(plan.getSpec().outdatedUpstreams, List.of()));
+    }
+
+    /** Whether the ledger has a take-in that the plan's review lacks, or has ended one that it names. */
+    public Basis takeInBasis(InfrastructurePlan plan) {
+        Function<List<Proven>, List<OutsideWrite>> takeIns = entries -> outsideWrites(entries).stream()
+                .filter(it -> it.status() == OutsideWrite.Status.TAKEN_IN)
+                .toList();
+        return takeIns.apply(atPlan(plan)).equals(takeIns.apply(history.proven()))
+                ? Basis.STANDS
+                : Basis.changed("a take-in was recorded or has ended since it was planned");
+    }
+
+    /** A stack that observes is planned with the team's own state, and an import or a restore applies no configuration. */
+    private List<OutsideWrite> outsideWrites(List<Proven> entries) {
+        return settings.observes() || ChangeOperation.of(change).storesState()
+                ? List.of()
+                : OutsideWrites.of(history, stack(), entries);
+    }
+
+    /** The ledger as it was when the plan was made. */
+    private List<Proven> atPlan(InfrastructurePlan plan) {
+        return AutoApprovalHistory.upTo(
+                history.proven(), Optional.ofNullable(plan.getSpec().ledger).flatMap(Sha256::tryParse));
     }
 
     /** Rules of the policies in force, as the ledger had them when the plan was made. */
     public List<SignedAutoApprovalRule> standing(InfrastructurePlan plan) {
-        return standing(AutoApprovalHistory.upTo(
-                history.proven(), Optional.ofNullable(plan.getSpec().ledger).flatMap(Sha256::tryParse)));
+        return standing(atPlan(plan));
     }
 
     /** The same now, but for the use that this very round may have made of one. */
@@ -264,8 +292,7 @@ public record ChangeContext(
 
     /** Whether the plan was made between a take-in and the merge of its pull request. People must read such a plan. */
     public boolean awaitsOutsideEdits(InfrastructurePlan plan) {
-        return awaitsOutsideEdits(AutoApprovalHistory.upTo(
-                history.proven(), Optional.ofNullable(plan.getSpec().ledger).flatMap(Sha256::tryParse)));
+        return awaitsOutsideEdits(atPlan(plan));
     }
 
     private boolean awaitsOutsideEdits(List<Proven> entries) {

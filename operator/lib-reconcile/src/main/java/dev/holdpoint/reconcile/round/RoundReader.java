@@ -38,9 +38,10 @@ public final class RoundReader {
         this.upstreams = new UpstreamOutputs(ports);
     }
 
-    /** Whether a plan's upstreams still have the outputs that it was made with. */
+    /** Whether a plan's upstreams still have the outputs that it was made with, and its review still names the right outside writes. */
     public Basis upstreams(ChangeContext context, InfrastructurePlan plan) {
-        return upstreams.basis(context, plan);
+        Basis takeIns = context.takeInBasis(plan);
+        return takeIns.stale().isPresent() ? takeIns : upstreams.basis(context, plan);
     }
 
     /** What passes hold of sources; each gives it back at its end. */

@@ -7,6 +7,7 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Basis;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.OutsideWrites;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.ports.run.PlanBundle;
@@ -33,9 +34,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Reads the outputs of a stack's upstreams for a plan run, and compares those in a stored plan with the current ones. */
 public final class UpstreamOutputs {
@@ -155,7 +158,33 @@ public final class UpstreamOutputs {
                 return Basis.changed("the outputs of the stack " + name + " changed since it was planned");
             }
         }
-        return Basis.STANDS;
+        List<String> named = Objects.requireNonNullElse(plan.getSpec().outdatedUpstreams, List.of());
+        List<String> outdated = outdated(context);
+        return Stream.concat(
+                        outdated.stream()
+                                .filter(name -> !named.contains(name))
+                                .map(name -> "the state of the stack " + name
+                                        + " was written outside Holdpoint, so its outputs may be outdated"),
+                        named.stream()
+                                .filter(name -> !outdated.contains(name))
+                                .map(name -> "the state of the stack " + name + " is current again"))
+                .findFirst()
+                .map(Basis::changed)
+                .orElse(Basis.STANDS);
+    }
+
+    /** The upstreams with an outside write that is not taken in. A take-in of the reader applies no outputs, and must not start over. */
+    public List<String> outdated(ChangeContext context) {
+        return StackUpstreams.names(context.settings().stack().getSpec()).stream()
+                .filter(any -> !ChangeOperation.of(context.change()).storesState())
+                .filter(name -> ports.settings()
+                        .stack(name)
+                        .map(InfrastructureStack::getSpec)
+                        .filter(upstream ->
+                                ports.settings().repository(upstream.repository).isPresent())
+                        .filter(upstream -> OutsideWrites.isPending(history(context, name, upstream), name))
+                        .isPresent())
+                .toList();
     }
 
     /** Anyone with RBAC can edit the upstream's object, so its signatures are verified before it counts. */

@@ -20,6 +20,7 @@ import dev.holdpoint.core.verdict.input.EffectivePolicy;
 import dev.holdpoint.core.verdict.input.OrderEffects;
 import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.ports.change.ChangeOperation;
+import dev.holdpoint.ports.state.StateOutputs;
 import dev.holdpoint.review.text.PendingChanges;
 import dev.holdpoint.review.text.RestoreReview;
 import dev.holdpoint.review.text.TakeInText;
@@ -27,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
@@ -104,7 +106,13 @@ final class RestoreDerivation {
                 review.markdown(settings.stack().getSpec().forgeReviews == ForgeReviews.Count),
                 review.json(),
                 RecoveryNeeds.NONE,
-                takeIn.map(it -> it.effects(differences)).orElse(OrderEffects.NONE),
+                takeIn.map(it -> it.effects(
+                                differences,
+                                sources.replaced()
+                                        .filter(any -> replaced.isPresent())
+                                        .map(before -> StateOutputs.changed(before, bytes))
+                                        .orElse(Set.of())))
+                        .orElse(OrderEffects.NONE),
                 takeIn.map(it -> it.missingLifts(differences)).orElse(List.of()),
                 Map.of(),
                 List.of());

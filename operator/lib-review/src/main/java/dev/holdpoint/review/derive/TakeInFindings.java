@@ -198,8 +198,8 @@ record TakeInFindings(
                 !one.address().equals(one.instance()), before.orElseThrow().serial());
     }
 
-    /** The summary for the ledger: the resources that the cluster's state loses and gains, and the lifts that are used up. */
-    OrderEffects effects(List<Difference> differences) {
+    /** The summary for the ledger: the blocks that the outside state adds, changes and removes, and the lifts that are used up. */
+    OrderEffects effects(List<Difference> differences, Set<String> changedOutputs) {
         if (source.restore.discards()) {
             return OrderEffects.NONE;
         }
@@ -216,6 +216,14 @@ record TakeInFindings(
                                                 || one.kind() == RestoreEffects.Kind.SWAPPED
                                         ? Stream.of(one.instance())
                                         : one.movedTo().stream()))
+                .with(OrderEffects.Kind.STATE, Stream.of(OrderEffects.TAKE_IN))
+                .withAddresses(
+                        OrderEffects.Kind.CHANGED_OUTSIDE,
+                        Stream.concat(
+                                differences.stream()
+                                        .filter(one -> one.kind() == RestoreEffects.Kind.REVERTED)
+                                        .map(Difference::instance),
+                                changedOutputs.stream().map(name -> "output." + name)))
                 .with(
                         OrderEffects.Kind.LIFT,
                         lifted(differences).stream().map(one -> OrderEffects.liftKey(one.instance())));

@@ -19,6 +19,7 @@ import dev.holdpoint.core.verdict.input.ClassifiedChange;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
 import dev.holdpoint.core.verdict.input.StateFacts;
 import dev.holdpoint.core.verdict.input.TracedSources;
+import dev.holdpoint.review.redaction.Redactor;
 import dev.holdpoint.review.scan.ConfigurationParser;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -81,18 +82,19 @@ public record VerdictFacts(
         CheckInput ruled = seen.ruled(custom.judge(policies, seen));
         CheckInput shown = sources.map(it -> new DerivedSecrets(plan, it.stack(), it.tree(), it.baseTree()).mask(ruled))
                 .orElse(ruled);
-        CheckInput whole = sources.map(it -> ruled.with(traced(it, shown))).orElse(ruled);
+        CheckInput whole = ruled.with(traced(shown));
         return new Judged(whole, Checks.judge(whole), shown.with(whole.traced()));
     }
 
-    private static TracedSources traced(Sources sources, CheckInput shown) {
+    private TracedSources traced(CheckInput shown) {
         return new TracedSources(
-                sources.baseTree()
-                        .map(tree -> new LazyFact<>(() -> ConfigurationParser.resources(tree, sources.stack())))
+                sources.flatMap(given -> given.baseTree()
+                                .map(tree -> new LazyFact<>(() -> ConfigurationParser.resources(tree, given.stack()))))
                         .map(it -> it::get),
                 shown.classified().stream()
                         .map(ClassifiedChange::action)
-                        .collect(Collectors.groupingBy(PlannedAction::address)));
+                        .collect(Collectors.groupingBy(PlannedAction::address)),
+                Redactor.of(shown.terms().catalog(), Plan.nothing(), Set.of(), Set.of())::masked);
     }
 
     /** The verdict on a plan that cannot be read. The state's secrets still mask the requester's words. */

@@ -29,6 +29,7 @@ public record DriftText(String stack) {
         return differ(report) + " from the commit last applied (" + shortId(report) + ")"
                 + (report.total == 0 ? "" : ": " + named)
                 + (report.total > NAMED ? " and " + (report.total - NAMED) + " more." : ".")
+                + (report.outsideWrites == null ? "" : " " + outside(report))
                 + (report.unappliedCommits == 0 ? "" : " " + unapplied(report));
     }
 
@@ -45,7 +46,8 @@ public record DriftText(String stack) {
         if (report.total > report.resources.size()) {
             text.append("\nNot listed: " + (report.total - report.resources.size()) + " more.\n");
         }
-        if (report.resources.stream().anyMatch(resource -> resource.cause == DriftCause.Other)) {
+        if (report.outsideWrites == null
+                && report.resources.stream().anyMatch(resource -> resource.cause == DriftCause.Other)) {
             text.append("\nDesired values can change through another resource, a variable, a data source, an upstream"
                     + " stack or a provider version. A failed apply or a state import also leaves such differences.\n");
         }
@@ -75,15 +77,27 @@ public record DriftText(String stack) {
         return "| " + MarkdownText.cell(resource.address) + " | " + found + " | " + resource.action + " |\n";
     }
 
+    private static String outside(DriftReport report) {
+        return "That commit is older than " + report.outsideWrites + ".";
+    }
+
     private String remedy(DriftReport report) {
+        return (report.outsideWrites == null
+                        ? reapply(report)
+                        : "\n**" + MarkdownText.words(outside(report), 2 * DriftReport.LONGEST_OUTSIDE_WRITES)
+                                + "** The differences may be the work of an emergency, which an apply of that commit would undo."
+                                + " Take the outside state in if nobody has, and apply the pull request with the outside edits.\n\n")
+                + "Holdpoint updates this issue after each check, and closes it when the drift is gone.\n";
+    }
+
+    private String reapply(DriftReport report) {
         return "\nHoldpoint corrects nothing by itself. To keep a difference, edit the configuration to match it."
                 + " To undo the differences, open a change without edits, which is planned, reviewed and approved like"
                 + " any other:\n\n```sh\nholdpoint propose --reapply --stack " + stack + expected(report.counts)
                 + "\n```\n\n"
                 + (report.unappliedCommits == 0
                         ? ""
-                        : unapplied(report) + " That change applies the whole base branch.\n\n")
-                + "Holdpoint updates this issue after each check, and closes it when the drift is gone.\n";
+                        : unapplied(report) + " That change applies the whole base branch.\n\n");
     }
 
     /** A change that destroys anything must declare all of its effects. */

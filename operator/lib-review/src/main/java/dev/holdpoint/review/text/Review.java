@@ -123,8 +123,10 @@ public final class Review {
         String closing = ReviewClosing.of(model);
         // Nobody decides on a refused plan, so the advice on its other findings can wait.
         String why = refusals.isEmpty() ? collapsedAdvice(asking) : "";
-        String remedies = refusals.isEmpty() ? "" : "\n### What to do\n" + advice(refusals);
-        String noteAdvice = collapsedAdvice(refusals.isEmpty() ? noted() : concat(asking, noted()));
+        Map<Boolean, List<Finding>> undoing =
+                asking.stream().collect(Collectors.partitioningBy(it -> RuleBook.undoesWork(it.rule())));
+        String remedies = refusals.isEmpty() ? "" : "\n### What to do\n" + advice(concat(undoing.get(true), refusals));
+        String noteAdvice = collapsedAdvice(refusals.isEmpty() ? noted() : concat(undoing.get(false), noted()));
         reserved += graph.length() + closing.length() + why.length() + remedies.length() + noteAdvice.length();
         head();
         List<Section> sections = concat(dangerSections(), List.of(notes()));
@@ -176,6 +178,7 @@ public final class Review {
                                         ? "Why this plan is refused"
                                         : "More reasons for the refusal",
                                 refusing),
+                        take("Undoes changes made outside Holdpoint", left, Rule.Group.UNDONE_WORK),
                         destroyed,
                         take("Data or settings removed by an update", left, Rule.Group.REMOVED_CONTENT),
                         take("Weaker protection", left, Rule.Group.WEAKER_PROTECTION),

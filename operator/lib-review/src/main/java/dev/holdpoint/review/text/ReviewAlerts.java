@@ -3,6 +3,7 @@ package dev.holdpoint.review.text;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.input.ClassifiedChange;
+import dev.holdpoint.review.RuleBook;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -29,7 +30,9 @@ final class ReviewAlerts {
     /** @param dangers the findings that refuse the plan or require approval, the worst first */
     ReviewAlerts(LostResources lost, List<Finding> dangers) {
         this.lost = lost;
-        this.dangers = dangers;
+        Map<Boolean, List<Finding>> undoing =
+                dangers.stream().collect(Collectors.partitioningBy(it -> RuleBook.undoesWork(it.rule())));
+        this.dangers = undoing.get(false);
         String losses = losses(
                         "CAUTION",
                         "**Destroys data, keys or secrets.** Applying again does not restore them.",
@@ -39,7 +42,18 @@ final class ReviewAlerts {
                         "**Stops managing data, keys or secrets.** Later plans and guards no longer cover these resources.",
                         lost.forgotten());
         boolean refused = dangers.stream().anyMatch(finding -> finding.severity() == Severity.REFUSE);
-        this.markdown = !losses.isEmpty() || refused || dangers.isEmpty() ? losses : warning();
+        this.markdown = undone(undoing.get(true))
+                + (!losses.isEmpty() || refused || this.dangers.isEmpty() ? losses : warning());
+    }
+
+    private String undone(List<Finding> findings) {
+        List<EqualFindings> all = EqualFindings.in(findings);
+        return all.isEmpty()
+                ? ""
+                : box(
+                        "WARNING",
+                        "**Undoes changes made outside Holdpoint.**\n"
+                                + list(all, Math.min(all.size(), MOST_FINDINGS)));
     }
 
     String markdown() {
@@ -119,18 +133,19 @@ final class ReviewAlerts {
     /** A long list is easier to read under headings, so the box then has only the worst finding. */
     private String warning() {
         List<EqualFindings> all = EqualFindings.in(dangers);
-        List<EqualFindings> shown = all.size() <= MOST_FINDINGS ? all : all.subList(0, 1);
+        String list = list(all, all.size() <= MOST_FINDINGS ? all.size() : 1);
+        return box("WARNING", dangers.size() == 1 ? FindingList.line(dangers.getFirst()) : list);
+    }
+
+    /** Lists the first groups, and notes their findings as shown. */
+    private String list(List<EqualFindings> all, int count) {
+        List<EqualFindings> shown = all.subList(0, count);
         for (EqualFindings group : shown) {
             Set<String> named = new HashSet<>(group.addresses().subList(0, ItemList.fitting(group.addresses())));
             group.findings().stream().filter(it -> named.contains(it.address())).forEach(shownFindings::add);
         }
-        int more = all.size() - shown.size();
-        return box(
-                "WARNING",
-                dangers.size() == 1
-                        ? FindingList.line(dangers.getFirst())
-                        : FindingList.items(shown).withoutContinued()
-                                + (more > 0 ? "- and " + more + " more below\n" : ""));
+        int more = all.size() - count;
+        return FindingList.items(shown).withoutContinued() + (more > 0 ? "- and " + more + " more below\n" : "");
     }
 
     private static String box(String kind, String text) {

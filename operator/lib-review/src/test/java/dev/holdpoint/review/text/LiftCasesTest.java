@@ -13,7 +13,6 @@ import dev.holdpoint.core.scan.EditedBlocks;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.core.verdict.check.Checks;
 import dev.holdpoint.core.verdict.check.LiftRequests;
-import dev.holdpoint.core.verdict.input.BaseDifference;
 import dev.holdpoint.core.verdict.input.ChangeBackground;
 import dev.holdpoint.core.verdict.input.CheckInput;
 import dev.holdpoint.core.verdict.input.EarlierOrders;
@@ -73,7 +72,6 @@ class LiftCasesTest {
                 Stream.of(since)
                         .map(it -> new EarlierOrders.Unfinished("agents/other", true, it))
                         .toList(),
-                BaseDifference.NONE,
                 Stream.of(since).map(it -> new EarlierOrders.Recent(7, it)).toList());
         CheckInput seen = CheckInput.of(
                         ((PlanReading.Sound) PlanJson.read(Files.readAllBytes(state.resolveSibling("plan.json"))))

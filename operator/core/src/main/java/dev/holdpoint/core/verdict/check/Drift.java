@@ -33,8 +33,8 @@ final class Drift implements Check {
             "the refresh finds that a resource was deleted or changed outside Holdpoint",
             "ask, critical, if a resource that stores data, keys or secrets is missing or had a protection or"
                     + " backup weakened; ask, high, if another protection was weakened, one setting exposed the resource, or"
-                    + " a resource of an unknown type is missing; otherwise note, also if the plan reverts the drift or a"
-                    + " separate rule or policy resource may have caused it",
+                    + " a resource of an unknown type is missing; otherwise note, also if a separate rule or policy resource may have"
+                    + " caused it. `hand-fix-undone` reports the drift that the plan reverts",
             "Someone made a change without a review, and this plan may undo it or build on it.");
 
     private static final String[] STEPS = {
@@ -53,7 +53,9 @@ final class Drift implements Check {
         Drifted drifted = new Drifted(seen);
         drifted.byHand().forEach(one -> found.add(outside(one)));
         drifted.byWhomever().forEach(one -> found.add(sinceTheLastApply(one)));
-        Set<String> reached = found.stream().map(Finding::address).collect(Collectors.toSet());
+        Set<String> reached = Stream.concat(found.stream(), new HandFixUndone().judge(seen).stream())
+                .map(Finding::address)
+                .collect(Collectors.toSet());
         OwnRoutes routes = new OwnRoutes(seen.plan());
         Set<String> dropped = RealityLost.accepted(seen);
         for (PlannedAction reported : seen.plan().drift()) {
@@ -87,7 +89,7 @@ final class Drift implements Check {
         if (!others.isEmpty()) {
             found.add(RULE.note(Tier.NONE)
                     .saw("changed outside Holdpoint: " + FindingPhrases.list(others) + ".")
-                    .requester("Check whether the plan undoes a deliberate change."));
+                    .requester("Check whether the configuration should have that change."));
         }
         return found;
     }

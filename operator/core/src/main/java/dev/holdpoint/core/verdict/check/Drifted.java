@@ -132,11 +132,15 @@ final class Drifted {
      * provider reports their work as drift in the next refresh. A critical protection is never excused.
      */
     boolean mayMirrorAnotherResource(LoweredProtection lowered) {
-        Plan plan = seen.plan();
-        String parent = Address.configured(lowered.one().action().address());
-        String attribute = lowered.path().split("\\.", 2)[0];
         return lowered.tier() != Tier.CRITICAL
-                && !plan.configured().getOrDefault(parent, Map.of()).containsKey(attribute)
+                && mayMirrorAnotherResource(
+                        lowered.one().action(), lowered.path().split("\\.", 2)[0]);
+    }
+
+    boolean mayMirrorAnotherResource(PlannedAction action, String attribute) {
+        Plan plan = seen.plan();
+        String parent = Address.configured(action.address());
+        return !plan.configured().getOrDefault(parent, Map.of()).containsKey(attribute)
                 && plan.actions().stream()
                         .filter(child -> child.type().endsWith("_" + attribute)
                                 && plan.prior().contains(child.address()))

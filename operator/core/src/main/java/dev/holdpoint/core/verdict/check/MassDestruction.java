@@ -6,6 +6,7 @@ import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Intent;
 import dev.holdpoint.core.verdict.Rule;
+import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Tier;
 import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.core.verdict.dataloss.AttachmentResources;
@@ -46,7 +47,17 @@ final class MassDestruction implements Check {
 
     @Override
     public List<Finding> judge(CheckInput seen) {
-        return saw(seen).map(saw -> List.of(finding(seen, saw))).orElse(List.of());
+        return saw(seen)
+                .map(saw -> List.of(withoutWayAround(seen, finding(seen, saw))))
+                .orElse(List.of());
+    }
+
+    /** The usual advice names flags and declarations, with which the requester would make an emergency's undoing their own. */
+    private static Finding withoutWayAround(CheckInput seen, Finding finding) {
+        return finding.severity() == Severity.REFUSE
+                        && !EmergencyUndone.undone(seen).isEmpty()
+                ? RULE.refuse(finding.tier()).saw(finding.saw()).requester(EmergencyUndone.DO_NOT_DECLARE)
+                : finding;
     }
 
     private static Finding finding(CheckInput seen, String saw) {

@@ -46,6 +46,10 @@ public final class OrderSummary {
                                                 || it.rule().equals(Guarded.RULE.name()))
                                         && it.saw().startsWith(DataWaiver.NO_BACKUP))
                                 .map(Finding::address))
+                .withAddresses(OrderEffects.Kind.HAND_FIX, new HandFixes(seen).toRecord())
+                .with(
+                        OrderEffects.Kind.UNDOES,
+                        EmergencyUndone.undone(seen).stream().flatMap(it -> it.change().stream()))
                 .with(OrderEffects.Kind.IMPORT, imported(seen))
                 .with(OrderEffects.Kind.LIFT, liftsUsed(seen).map(OrderEffects::liftKey))
                 .with(

@@ -43,7 +43,7 @@ final class RealityLost implements Check {
     private static final int LEAST_FOR_SHARE = 2;
 
     /** Files beside the engine are gone whenever it runs in a new folder, as it should. */
-    private static final String OF_ONE_MACHINE = "local_";
+    static final String OF_ONE_MACHINE = "local_";
 
     /** Somebody tidies them up by hand every day, and what writes into them needs them. */
     private static final String LOGS = "aws_cloudwatch_log_group";

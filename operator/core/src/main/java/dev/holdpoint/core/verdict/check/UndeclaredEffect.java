@@ -3,6 +3,7 @@ package dev.holdpoint.core.verdict.check;
 import dev.holdpoint.core.change.Requested;
 import dev.holdpoint.core.plan.Effect;
 import dev.holdpoint.core.verdict.Finding;
+import dev.holdpoint.core.verdict.FindingDraft;
 import dev.holdpoint.core.verdict.FindingPhrases;
 import dev.holdpoint.core.verdict.Intent;
 import dev.holdpoint.core.verdict.Rule;
@@ -58,18 +59,13 @@ final class UndeclaredEffect implements Check {
             }
         }
         List<Finding> found = new ArrayList<>();
-        outside.forEach(
-                (kind, addresses) -> found.add(finding(seen.background().requested(), kind, addresses, intent, all)));
+        outside.forEach((kind, addresses) -> found.add(finding(seen, kind, addresses, intent, all)));
         return found;
     }
 
     /** @param all the plan's effects; a declaration that leaves one out is refused again */
     private static Finding finding(
-            Requested requested,
-            Intent.Kind kind,
-            Set<String> addresses,
-            Intent intent,
-            Map<Intent.Kind, Integer> all) {
+            CheckInput seen, Intent.Kind kind, Set<String> addresses, Intent intent, Map<Intent.Kind, Integer> all) {
         StringJoiner effects = new StringJoiner(", ");
         StringJoiner flags = new StringJoiner(" ");
         StringJoiner comment = new StringJoiner(" ").add("/holdpoint plan");
@@ -82,19 +78,23 @@ final class UndeclaredEffect implements Check {
             }
         });
         String word = kind.name().toLowerCase(Locale.ROOT);
-        return RULE.refuse(Tier.HIGH)
+        FindingDraft refusal = RULE.refuse(Tier.HIGH)
                 .at(addresses.size() == 1 ? addresses.iterator().next() : "")
                 .saw("the plan would " + word + " " + FindingPhrases.count(addresses.size(), "resource", "resources")
                         + (intent.allowances().isEmpty()
                                 ? ", and nothing was declared: "
                                 : " beyond what was declared: ")
-                        + FindingPhrases.list(addresses) + ".")
-                .requester(
-                        "Find out why the plan does this. If it is not intended, correct the files.",
-                        requested == Requested.PULL_REQUEST
-                                ? "If it is intended, comment `" + comment + "`."
-                                : "If it is intended, propose the change again with `" + flags
-                                        + "`, or with this in `intent.effects`: `" + effects + "`.");
+                        + FindingPhrases.list(addresses) + ".");
+        // A declaration covers all of the plan's effects, so it would cover those on the emergency's resources.
+        if (!EmergencyUndone.undone(seen).isEmpty()) {
+            return refusal.because(EmergencyUndone.RULE.why()).requester(EmergencyUndone.DO_NOT_DECLARE);
+        }
+        return refusal.requester(
+                "Find out why the plan does this. If it is not intended, correct the files.",
+                seen.background().requested() == Requested.PULL_REQUEST
+                        ? "If it is intended, comment `" + comment + "`."
+                        : "If it is intended, propose the change again with `" + flags
+                                + "`, or with this in `intent.effects`: `" + effects + "`.");
     }
 
     private static boolean covered(

@@ -15,17 +15,32 @@ import java.util.stream.Stream;
  * @param unfinished the failed, targeted and refresh-only applies since the last full one
  * @param base how the base branch differs from the commits of the full ones
  * @param recent the latest orders without a gap, newest first
+ * @param outside the outside writes since the last full apply, oldest first
+ * @param outdatedUpstreams the upstreams with an outside write that is not taken in
  */
 public record EarlierOrders(
-        Optional<Set<String>> imported, List<Unfinished> unfinished, BaseDifference base, List<Recent> recent) {
+        Optional<Set<String>> imported,
+        List<Unfinished> unfinished,
+        BaseDifference base,
+        List<Recent> recent,
+        List<OutsideWrite> outside,
+        List<String> outdatedUpstreams) {
     public static final EarlierOrders UNKNOWN = new EarlierOrders(Optional.empty(), List.of());
 
     public EarlierOrders(Optional<Set<String>> imported, List<Unfinished> unfinished) {
-        this(imported, unfinished, BaseDifference.NONE, List.of());
+        this(imported, unfinished, List.of());
+    }
+
+    public EarlierOrders(Optional<Set<String>> imported, List<Unfinished> unfinished, List<Recent> recent) {
+        this(imported, unfinished, BaseDifference.NONE, recent, List.of(), List.of());
+    }
+
+    public EarlierOrders after(List<OutsideWrite> writes, List<String> upstreams) {
+        return new EarlierOrders(imported, unfinished, base, recent, writes, upstreams);
     }
 
     public EarlierOrders on(BaseDifference difference) {
-        return new EarlierOrders(imported, unfinished, difference, recent);
+        return new EarlierOrders(imported, unfinished, difference, recent, outside, outdatedUpstreams);
     }
 
     /**

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param maintenance whether every policy has that option
  * @param edition the lowest of the policies
  * @param outputConsumers the stacks that may read this stack's outputs
+ * @param driftIgnored addresses whose differences are not drift, written as in a {@link Guard}
  */
 public record EffectivePolicy(
         boolean production,
@@ -37,11 +38,13 @@ public record EffectivePolicy(
         PlanIdentity planIdentity,
         boolean maintenance,
         Edition edition,
-        List<String> outputConsumers) {
+        List<String> outputConsumers,
+        List<String> driftIgnored) {
     public EffectivePolicy {
         guards = List.copyOf(guards);
         gate = List.copyOf(gate);
         outputConsumers = List.copyOf(outputConsumers);
+        driftIgnored = List.copyOf(driftIgnored);
     }
 
     /** At any time, and with a gate that lives elsewhere. */
@@ -60,6 +63,7 @@ public record EffectivePolicy(
                 PlanIdentity.UNKNOWN,
                 false,
                 Edition.FIRST,
+                List.of(),
                 List.of());
     }
 
@@ -78,7 +82,8 @@ public record EffectivePolicy(
                 planIdentity,
                 maintenance,
                 edition,
-                outputConsumers);
+                outputConsumers,
+                driftIgnored);
     }
 
     public EffectivePolicy withMaintenance(boolean allowed) {
@@ -95,7 +100,8 @@ public record EffectivePolicy(
                 planIdentity,
                 allowed,
                 edition,
-                outputConsumers);
+                outputConsumers,
+                driftIgnored);
     }
 
     public EffectivePolicy withEdition(Edition lowest) {
@@ -112,7 +118,8 @@ public record EffectivePolicy(
                 planIdentity,
                 maintenance,
                 lowest,
-                outputConsumers);
+                outputConsumers,
+                driftIgnored);
     }
 
     public EffectivePolicy readBy(List<String> consumers) {
@@ -129,7 +136,26 @@ public record EffectivePolicy(
                 planIdentity,
                 maintenance,
                 edition,
-                consumers);
+                consumers,
+                driftIgnored);
+    }
+
+    public EffectivePolicy ignoringDrift(List<String> addresses) {
+        return new EffectivePolicy(
+                production,
+                guards,
+                massDestroy,
+                permits,
+                catalog,
+                gate,
+                closed,
+                disposable,
+                recovery,
+                planIdentity,
+                maintenance,
+                edition,
+                outputConsumers,
+                addresses);
     }
 
     /** With the identity of the stack's plan runs. */
@@ -147,7 +173,8 @@ public record EffectivePolicy(
                 identity,
                 maintenance,
                 edition,
-                outputConsumers);
+                outputConsumers,
+                driftIgnored);
     }
 
     /** With what the gate lives on. */
@@ -165,7 +192,8 @@ public record EffectivePolicy(
                 planIdentity,
                 maintenance,
                 edition,
-                outputConsumers);
+                outputConsumers,
+                driftIgnored);
     }
 
     /** At a moment at which nothing may be applied, for this reason. */
@@ -183,7 +211,8 @@ public record EffectivePolicy(
                 planIdentity,
                 maintenance,
                 edition,
-                outputConsumers);
+                outputConsumers,
+                driftIgnored);
     }
 
     /** With what the platform said of the stack's end, where that counts today. */
@@ -201,7 +230,8 @@ public record EffectivePolicy(
                 planIdentity,
                 maintenance,
                 edition,
-                outputConsumers);
+                outputConsumers,
+                driftIgnored);
     }
 
     /** With these guards lifted, by name: for which addresses, and how. */
@@ -222,7 +252,8 @@ public record EffectivePolicy(
                 planIdentity,
                 maintenance,
                 edition,
-                outputConsumers);
+                outputConsumers,
+                driftIgnored);
     }
 
     /**

@@ -36,10 +36,19 @@ public record OrderEffects(Map<Kind, Set<String>> entries) {
         /** {@code target} or {@code refresh-only}. */
         PARTIAL,
         /** Its number. */
-        PULL_REQUEST
+        PULL_REQUEST,
+        /** {@code take-in}, for a take-in that lists its {@link #CHANGED_OUTSIDE} blocks. */
+        STATE,
+        /** A take-in has other values for this resource, or for {@code output.NAME}. */
+        CHANGED_OUTSIDE,
+        /** The apply stores a hand fix in the state: {@code ADDRESS.ATTRIBUTE}, or the address of a deleted resource. */
+        HAND_FIX,
+        /** A take-in, as namespace/name, on whose blocks the plan acts. */
+        UNDOES
     }
 
     public static final OrderEffects NONE = new OrderEffects(Map.of());
+    public static final String TAKE_IN = "take-in";
     public static final String TARGET = "target";
     public static final String REFRESH_ONLY = "refresh-only";
 

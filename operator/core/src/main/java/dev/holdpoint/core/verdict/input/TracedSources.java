@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -15,10 +16,13 @@ import java.util.stream.Stream;
  *
  * @param base the resources that were declared before, by address without instance keys; empty without those files
  * @param masked by address, the actions in which the values that derive from secrets are marked too
+ * @param byName marks the values that a review masks because of their names, and opens the documents in strings
  */
 public record TracedSources(
-        Optional<Supplier<Map<String, DeclaredResource>>> base, Map<String, List<PlannedAction>> masked) {
-    static final TracedSources NONE = new TracedSources(Optional.empty(), Map.of());
+        Optional<Supplier<Map<String, DeclaredResource>>> base,
+        Map<String, List<PlannedAction>> masked,
+        UnaryOperator<Value> byName) {
+    static final TracedSources NONE = new TracedSources(Optional.empty(), Map.of(), UnaryOperator.identity());
 
     /** False if the configuration before the change is known not to set this attribute. */
     public boolean mayHaveSet(PlannedAction action, String attribute) {
