@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -217,6 +218,67 @@ class InitOnFakeForgesTest {
             pc.environment.put("HOLDPOINT_TOKEN", gitlab.token("ada"));
             assertThat(init(gitlab, "--approver", "ada", "--observe").output())
                     .contains("own account opens get no review");
+        }
+    }
+
+    private GitLabRepository gitLabWith(Map<String, String> files) throws Exception {
+        GitLabRepository gitlab = GitLabRepository.premium(Files.createDirectory(temp.resolve("forge")));
+        pc.push(gitlab.gitUrl(), gitlab.token("ada"), gitlab.caFile(), files);
+        gitlab.account("ada").sshKeys = List.of(pc.key(".ssh/id_ed25519"));
+        pc.environment.putAll(
+                Map.of("HOLDPOINT_TOKEN", gitlab.token("operator"), "HOLDPOINT_READER_TOKEN", gitlab.token("mallory")));
+        return gitlab;
+    }
+
+    @Test
+    void the_output_for_many_stacks_fits_on_two_screens_and_a_file_has_the_rest() throws Exception {
+        Map<String, String> files = new HashMap<>();
+        for (int i = 0; i < 40; i++) {
+            files.put((i % 2 == 0 ? "prod" : "dev") + "/app" + i + "/main.tf", """
+                    terraform {
+                      backend "s3" {
+                        bucket = "states"
+                        key    = "app%1$s"
+                        region = "eu-west-1"
+                      }
+                    }
+                    provider "aws" { region = "eu-west-1" }
+                    variable "size%1$s" {}
+                    variable "app%1$s_password" {}
+                    resource "aws_s3_bucket" "data" {}
+                    """.formatted(i));
+            files.put(".gitlab/ci/app" + i + ".yml", "plan:\n  script: tofu plan\n");
+        }
+        try (GitLabRepository gitlab = gitLabWith(files)) {
+            Cli run = init(gitlab, "--approver", "ada", "--observe", "--aws-account", "123456789012");
+
+            assertThat(run.exit()).as(run.output()).isZero();
+            assertThat(run.output().lines())
+                    .hasSizeLessThan(100)
+                    .allMatch(line -> line.replace(temp.toString(), "").length() < 200);
+            assertThat(run.output())
+                    .contains("40 needs-input", "(40 stacks): Add it to variables", "123456789012", "init-report.txt")
+                    .containsOnlyOnce("settings edit");
+            assertThat(pc.folder.root().resolve("init-report.txt"))
+                    .content()
+                    .contains(
+                            "Needs secret app38_password",
+                            "prod-app38: s3 states/app38",
+                            "role/holdpoint-dev-app39-plan",
+                            ".gitlab/ci/app39.yml");
+        }
+    }
+
+    @Test
+    void nothing_is_written_if_no_root_module_can_get_a_stack() throws Exception {
+        try (GitLabRepository gitlab = gitLabWith(FILES)) {
+            Cli run = init(gitlab, "--approver", "ada", "--observe");
+
+            assertThat(run.exit()).as(run.output()).isEqualTo(2);
+            assertThat(run.output())
+                    .contains("Its state is a local file", "nothing was written")
+                    .doesNotContain("Push a root module");
+            assertThat(pc.folder.root()).doesNotExist();
         }
     }
 

@@ -186,6 +186,7 @@ class InitOnGiteaTest {
         assertThat(files)
                 .containsOnlyKeys(
                         "README.md",
+                        "init-report.txt",
                         "agents.yaml",
                         "values.yaml",
                         "settings/10-roster.yaml",
@@ -433,8 +434,8 @@ class InitOnGiteaTest {
         Map<String, String> after = InitWorkstation.contents(pc.folder.root());
         assertThat(after)
                 .containsAllEntriesOf(before)
-                .hasSize(before.size() + 2)
-                .containsKeys("settings/stacks/live-data.yaml", "settings/guards/live-data.yaml");
+                .hasSize(before.size() + 3)
+                .containsKeys("init-report-2.txt", "settings/stacks/live-data.yaml", "settings/guards/live-data.yaml");
         assertThat(pc.stack("live-data").path("forgeReviews").asText()).isEqualTo("Count");
         assertThat(pc.stack("live-data").at("/providerDownloads/mirror").asText())
                 .isEqualTo("https://mirror.example/");

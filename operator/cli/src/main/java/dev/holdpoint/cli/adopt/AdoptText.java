@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.adopt;
 
+import dev.holdpoint.api.Stage;
 import dev.holdpoint.cli.adopt.AdoptReport.AdoptedStack;
 import dev.holdpoint.cli.adopt.AdoptReport.Need;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -49,7 +51,7 @@ public final class AdoptText {
             text.summary(folder);
             text.reasons();
         }
-        text.skipped();
+        text.skipped(MAX_FOLDERS);
         text.notes();
         if (!report.stacks().isEmpty()) {
             text.lines.add("");
@@ -63,22 +65,37 @@ public final class AdoptText {
         text.printTo(out);
     }
 
-    /** Prints the table of stacks and the remarks, for a caller that has its own next steps. */
-    public static void printStacks(AdoptReport report, Consumer<String> out) {
+    /** Everything about each stack, for a caller that prints {@link AdoptSummary} and has its own next steps. */
+    public static List<String> details(AdoptReport report) {
         AdoptText text = new AdoptText(report);
-        if (!report.stacks().isEmpty()) {
-            text.table();
-            text.reasons();
+        for (AdoptedStack stack : report.stacks()) {
+            text.lines.addAll(List.of(
+                    "",
+                    stack.name() + " (" + stack.path() + "): " + stack.status().word()));
+            stack.reasons().forEach(it -> text.lines.add("  Unsupported (" + it.rule() + "): " + it.message()));
+            stack.needs()
+                    .forEach(it -> text.lines.add("  Needs " + it.kind().word() + " " + it.name() + ": " + it.hint()));
+            stack.notes().forEach(note -> text.lines.add("  " + note));
         }
-        text.skipped();
-        text.notes();
-        text.printTo(out);
+        text.skipped(Integer.MAX_VALUE);
+        text.section("Notes:", Stream.concat(stages(report, Integer.MAX_VALUE).stream(), report.notes().stream()));
+        return text.lines;
+    }
+
+    /** Names the stacks that get the looser policy by a guess. */
+    static Optional<String> stages(AdoptReport report, int most) {
+        return Optional.of(report.stacks().stream()
+                        .filter(stack -> stack.guessedStage() != Stage.Production && stack.getsFile())
+                        .map(AdoptedStack::name)
+                        .toList())
+                .filter(names -> !names.isEmpty())
+                .map(names -> "Not production, judging by their names: " + some(names, most) + ".");
     }
 
     /** Prints the parts of the report that its JSON form lacks. */
     public static void printRemarks(AdoptReport report, Consumer<String> out) {
         AdoptText text = new AdoptText(report);
-        text.skipped();
+        text.skipped(MAX_FOLDERS);
         text.notes();
         text.printTo(out);
     }
@@ -137,13 +154,17 @@ public final class AdoptText {
     private void reasons() {
         section(
                 "Unsupported:",
-                report.stacks().stream()
-                        .flatMap(stack -> stack.reasons().stream()
-                                .limit(MAX_NAMES)
-                                .map(reason -> stack.name() + ": " + reason.rule() + ": " + reason.message())));
+                byText(
+                                report,
+                                stack -> stack.reasons().stream()
+                                        .limit(MAX_NAMES)
+                                        .map(it -> it.rule() + ": " + it.message()))
+                        .entrySet()
+                        .stream()
+                        .map(reason -> some(reason.getValue(), 1) + ": " + reason.getKey()));
     }
 
-    private void skipped() {
+    private void skipped(int most) {
         section(
                 "Folders without a stack:",
                 report.skipped().stream()
@@ -153,25 +174,34 @@ public final class AdoptText {
                                 Collectors.mapping(one -> RepoPaths.shown(one.path()), Collectors.toList())))
                         .entrySet()
                         .stream()
-                        .map(group -> group.getKey() + ": " + some(group.getValue(), MAX_FOLDERS)));
+                        .map(group -> group.getKey() + ": " + some(group.getValue(), most)));
     }
 
     private void notes() {
-        Map<String, List<String>> stacks = new LinkedHashMap<>();
-        report.stacks()
-                .forEach(stack -> stack.notes()
-                        .forEach(note -> stacks.computeIfAbsent(note, any -> new ArrayList<>())
-                                .add(stack.name())));
-        section(
-                "Notes:",
-                Stream.concat(
+        section("Notes:", Stream.concat(notes(report).stream(), stages(report, MAX_FOLDERS).stream()));
+    }
+
+    /** Each note once, with its stacks unless it is about all. */
+    static List<String> notes(AdoptReport report) {
+        return Stream.concat(
                         report.notes().stream(),
-                        stacks.entrySet().stream()
+                        byText(report, stack -> stack.notes().stream()).entrySet().stream()
                                 .map(note -> (note.getValue().size()
                                                         == report.stacks().size()
                                                 ? ""
                                                 : some(note.getValue(), 1) + ": ")
-                                        + note.getKey())));
+                                        + note.getKey()))
+                .toList();
+    }
+
+    /** The names of the stacks that have each text. */
+    private static Map<String, List<String>> byText(AdoptReport report, Function<AdoptedStack, Stream<String>> texts) {
+        Map<String, List<String>> stacks = new LinkedHashMap<>();
+        report.stacks()
+                .forEach(stack -> texts.apply(stack)
+                        .forEach(text -> stacks.computeIfAbsent(text, any -> new ArrayList<>())
+                                .add(stack.name())));
+        return stacks;
     }
 
     private void section(String title, Stream<String> items) {
@@ -182,7 +212,8 @@ public final class AdoptText {
         }
     }
 
-    static String some(List<String> names, int most) {
+    /** The first names, and the number of the others. */
+    public static String some(List<String> names, int most) {
         return String.join(", ", names.subList(0, Math.min(most, names.size())))
                 + (names.size() > most ? " and " + (names.size() - most) + " more" : "");
     }

@@ -2,6 +2,7 @@ package dev.holdpoint.cli.adopt;
 
 import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.api.Stage;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.AdoptReport.AdoptedStack;
 import dev.holdpoint.cli.adopt.AdoptReport.Skipped;
@@ -166,7 +167,9 @@ public final class Adoption {
                 draft.status(),
                 draft.needs(),
                 List.copyOf(draft.reasons),
-                List.copyOf(draft.notes));
+                List.copyOf(draft.notes),
+                draft.guessedStage == draft.spec.stage ? draft.guessedStage : Stage.Production,
+                draft.complete);
     }
 
     private AdoptReport report(List<AdoptedStack> stacks) {

@@ -2,6 +2,7 @@ package dev.holdpoint.cli.adopt;
 
 import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.api.Stage;
 import dev.holdpoint.api.UpstreamSpec;
 import dev.holdpoint.cli.adopt.AdoptReport.Need;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
@@ -73,6 +74,12 @@ final class StackDraft {
     /** Present if the repository protects the stack in a way that only a guard can keep. */
     Optional<GuardSpec> guard = Optional.empty();
 
+    /** The stage that its names suggest. */
+    Stage guessedStage = Stage.Production;
+
+    /** False if an edit of its file would not do, because the draft depends on an option that was not given. */
+    boolean complete = true;
+
     private final Set<Need> needs =
             new TreeSet<>(Comparator.comparing(Need::kind).thenComparing(Need::name));
 
@@ -83,11 +90,16 @@ final class StackDraft {
     }
 
     void need(NeedKind kind, String what, String hint) {
-        needs.add(new Need(kind, what, hint));
+        need(kind, what, hint, hint);
+    }
+
+    /** @param advice stands for the hint in a summary of several stacks, so it names neither the stack nor {@code what} */
+    void need(NeedKind kind, String what, String hint, String advice) {
+        needs.add(new Need(kind, what, hint, advice));
     }
 
     void drop(NeedKind kind, String what) {
-        needs.remove(new Need(kind, what, ""));
+        needs.remove(new Need(kind, what, "", ""));
     }
 
     void refuse(String rule, String message) {

@@ -9,7 +9,6 @@ import dev.holdpoint.api.Permission;
 import dev.holdpoint.api.PermitsSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StackTrigger;
-import dev.holdpoint.api.Stage;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.change.EditFinding;
@@ -104,10 +103,8 @@ final class StackDrafter {
                         List.of(deployment.label, deployment.project))
                 .flatMap(List::stream)
                 .toList());
-        if (spec.stage != Stage.Production) {
-            draft.notes.add(
-                    "The stage is " + spec.stage + ", judging by names. If this is production, set stage: Production.");
-        }
+        draft.guessedStage = spec.stage;
+
         spec.requesters = options.requesters();
         spec.policies = options.policies();
         if (options.pullRequests()) {

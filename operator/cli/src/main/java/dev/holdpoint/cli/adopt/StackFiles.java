@@ -3,6 +3,7 @@ package dev.holdpoint.cli.adopt;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.api.Stage;
 import dev.holdpoint.cli.adopt.AdoptReport.Need;
 import dev.holdpoint.cli.adopt.AdoptReport.Reason;
 import dev.holdpoint.core.approval.Parsed;
@@ -93,6 +94,10 @@ final class StackFiles {
         }
         for (Need need : draft.needs()) {
             comments.add("Needs " + need.kind().word() + " " + need.name() + ": " + need.hint());
+        }
+        if (draft.spec.stage == draft.guessedStage && draft.guessedStage != Stage.Production) {
+            comments.add("The stage is " + draft.guessedStage
+                    + ", judging by names. If this is production, set stage: Production.");
         }
         comments.addAll(draft.notes);
         return SettingsYaml.document(comments, "InfrastructureStack", draft.name, draft.spec);

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.adopt;
 
+import dev.holdpoint.cli.adopt.AdoptReport.Need;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.core.scan.Constants;
@@ -83,7 +84,7 @@ final class StateNeeds {
             draft.ownState = Optional.of("local "
                     + LocalPaths.relative(
                             index.workingCopy().root(), draft.localState.get().file()));
-            draft.need(NeedKind.STATE, draft.ownState.get(), "`holdpoint install` offers to import it.");
+            draft.need(NeedKind.STATE, draft.ownState.get(), Need.LOCAL_IMPORT);
         } else if ((backend.isPresent() && !neverApplied)
                 || (index.isOnDisk(usual) && index.workingCopy().file(usual).isEmpty())) {
             toImport(draft, draft.stateAddress.orElse(type));
@@ -105,7 +106,8 @@ final class StateNeeds {
                 NeedKind.STATE,
                 backend,
                 "Import it, with the right workspace selected: " + program + " state pull | holdpoint state import "
-                        + draft.name + " -");
+                        + draft.name + " -",
+                Need.IMPORT);
     }
 
     /** Finds the addresses of the states that the stack reads. */

@@ -77,7 +77,8 @@ final class VariableNeeds {
         draft.need(
                 NeedKind.SECRET,
                 name,
-                "Create the key " + name + " in the Secret " + draft.name + " of the namespace holdpoint-secrets.");
+                "Create the key " + name + " in the Secret " + draft.name + " of the namespace holdpoint-secrets.",
+                "Create a key for each in the Secret with the stack's name, in the namespace holdpoint-secrets.");
     }
 
     private static <T> Stream<T> with(List<T> listOrNull, T item) {

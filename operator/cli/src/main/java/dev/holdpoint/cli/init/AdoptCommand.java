@@ -82,11 +82,7 @@ public final class AdoptCommand extends CliCommand {
                     "plan ordinary pull requests and count their reviews as approvals; the repository needs a forge")
     private boolean pullRequests;
 
-    @Option(
-            names = "--env",
-            paramLabel = "NAME=VALUE",
-            description =
-                    "a plain environment variable for the Terragrunt units that read it with get_env; it is written to their stacks; may be given several times")
+    @Option(names = "--env", paramLabel = "NAME=VALUE", description = InitOptions.ENV)
     private Map<String, String> unitEnvironment = new TreeMap<>();
 
     @Mixin

@@ -4,6 +4,7 @@ import dev.holdpoint.api.AwsProfile;
 import dev.holdpoint.api.CloudSpec;
 import dev.holdpoint.api.CloudVariable;
 import dev.holdpoint.api.StackSpec;
+import dev.holdpoint.cli.adopt.AdoptText;
 import dev.holdpoint.cli.adopt.CloudUse;
 import dev.holdpoint.cli.adopt.CloudUse.Cloud;
 import dev.holdpoint.cli.folder.InstallFolder;
@@ -12,6 +13,7 @@ import dev.holdpoint.cli.init.CloudOptions.Flag;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.ports.run.RunPaths;
 import dev.holdpoint.ports.run.RunVariables;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,10 +22,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Builds the {@code cloud} of each new stack from flags, answers, and what the earlier stacks have in common. */
 final class CloudIdentities {
+    private static final int MAX_LINES = 10;
+    private static final int MAX_NAMES = 6;
     private static final String AWS_ROLE = "AWS_ROLE_ARN";
     private static final String AZURE_CLIENT = "ARM_CLIENT_ID";
 
@@ -217,24 +223,52 @@ final class CloudIdentities {
         }
     }
 
-    /** Shows everything that the user is about to sign. */
-    void print() {
+    /** Shows the identities that the user is about to sign. Those of many stacks are summed up. */
+    void print(InitReport out) {
+        List<String> lines = new ArrayList<>();
+        Set<String> existing = new TreeSet<>();
+        Set<String> accounts = new TreeSet<>();
+        Set<String> shared = new TreeSet<>();
         chosen.forEach((stack, cloud) -> {
-            context.say("");
-            context.say("Cloud sign-in of " + stack + ":");
-            printIdentity("plan", cloud.plan, Namespaces.RUNS_PLAN + ":" + stack);
+            lines.addAll(List.of("", "Cloud sign-in of " + stack + ":"));
+            identities(cloud.plan)
+                    .forEach(it -> lines.add(identityRow("plan", it, Namespaces.RUNS_PLAN + ":" + stack)));
             if (observe) {
-                context.row("  apply", "none is needed until a cutover");
+                lines.add(InitContext.rowText("  apply", "none is needed until a cutover"));
             } else {
-                printIdentity("apply", cloud.apply, Namespaces.RUNS_APPLY + ":" + stack);
+                identities(cloud.apply)
+                        .forEach(it -> lines.add(identityRow("apply", it, Namespaces.RUNS_APPLY + ":" + stack)));
             }
-            Objects.requireNonNullElse(cloud.awsProfiles, List.<AwsProfile>of())
-                    .forEach(it ->
-                            context.row("  profile", it.name + " is account " + EarlierClouds.account(it.applyRole)));
+            List<AwsProfile> named = Objects.requireNonNullElse(cloud.awsProfiles, List.of());
+            named.forEach(it -> lines.add(
+                    InitContext.rowText("  profile", it.name + " is account " + EarlierClouds.account(it.applyRole))));
+            Stream.of(
+                            identities(cloud.plan),
+                            identities(observe ? null : cloud.apply),
+                            named.stream().map(it -> it.planRole))
+                    .flatMap(all -> all)
+                    .forEach(it -> (roles.creates(it) ? accounts : existing)
+                            .add(roles.creates(it) ? EarlierClouds.account(it) : it));
             Objects.requireNonNullElse(cloud.apply, cloud.plan).stream()
                     .filter(it -> !IDENTITY.contains(it.name) && !it.value.startsWith(RunPaths.CLOUD_FOLDER))
-                    .forEach(it -> context.row("  variable", it.name + "=" + it.value));
+                    .map(it -> it.name + "=" + it.value)
+                    .forEach(it -> {
+                        lines.add(InitContext.rowText("  variable", it));
+                        shared.add(it);
+                    });
         });
+        out.fold(
+                lines,
+                MAX_LINES,
+                InitReport.paragraph("Cloud sign-in of " + chosen.size() + (chosen.size() == 1 ? " stack." : " stacks.")
+                        + sentence(
+                                observe
+                                        ? "New plan roles in the AWS accounts"
+                                        : "New plan and apply roles in the AWS accounts",
+                                accounts)
+                        + sentence("Your identities, which must trust the runs' service accounts", existing)
+                        + sentence("Variables", shared)));
+
         warnings.forEach(context::warn);
         roles.warnings().forEach(context::warn);
     }
@@ -243,14 +277,22 @@ final class CloudIdentities {
         SharedAccounts.warnings(earlier, added).forEach(context::warn);
     }
 
-    private void printIdentity(String phase, List<CloudVariable> variables, String account) {
-        variables.stream()
+    private static String sentence(String title, Set<String> items) {
+        return items.isEmpty() ? "" : " " + title + ": " + AdoptText.some(List.copyOf(items), MAX_NAMES) + ".";
+    }
+
+    /** @param variables may be null */
+    private static Stream<String> identities(List<CloudVariable> variables) {
+        return Stream.ofNullable(variables)
+                .flatMap(List::stream)
                 .filter(it -> IDENTITY.contains(it.name))
-                .forEach(it -> context.row(
-                        "  " + phase,
-                        it.value
-                                + (roles.creates(it.value)
-                                        ? " (new)"
-                                        : ", which must trust system:serviceaccount:" + account)));
+                .map(it -> it.value);
+    }
+
+    private String identityRow(String phase, String identity, String account) {
+        return InitContext.rowText(
+                "  " + phase,
+                identity
+                        + (roles.creates(identity) ? " (new)" : ", which must trust system:serviceaccount:" + account));
     }
 }

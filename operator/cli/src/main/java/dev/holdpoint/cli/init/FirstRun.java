@@ -50,11 +50,13 @@ final class FirstRun {
     private final SecretsPlace secrets;
     private final BranchSetup branch;
     private final NewStacks stacks;
+    private final InitReport report;
 
     /** Asks and looks up, the quick checks first. Writes nothing. */
     FirstRun(InitContext context, InstallFolder folder, Optional<Home> home) {
         this.context = context;
         this.folder = folder;
+        this.report = new InitReport(context);
         InitOptions options = context.options();
         DownloadSources downloads = DownloadSources.of(context, List.of());
         Optional<StateCopiesSpec> copies = options.copies.spec(context);
@@ -122,6 +124,12 @@ final class FirstRun {
                         new CloudIdentities(context, folder, List.of(), options.observe),
                         new WriteBackChoice(context, List.of())),
                 List.of());
+        if (stacks.stacks().isEmpty() && !stacks.report().stacks().isEmpty()) {
+            stacks.print(report);
+            context.say("");
+            throw UserError.badInputLine(
+                    "no root module can get a stack yet, so nothing was written. Follow the advice above, and run this again; --details prints it for each");
+        }
         repository.stateCopies =
                 copies.or(() -> options.copies.ask(context, onlyInCluster())).orElse(null);
     }
@@ -195,12 +203,13 @@ final class FirstRun {
         branch.print(context);
         context.row("Settings", "change by pull request, in " + repository.settingsPath + " of the repository");
         spare.ifPresent(it -> context.row("Spare key", it.key() + " (" + it.file() + ")"));
-        stacks.print(context);
+        stacks.print(report);
         stacks.local().print(stacks.stacks(), true);
-        stacks.ci().print(context);
+        stacks.ci().print(report);
         context.say("");
         warnings().forEach(context::warn);
         installers.print(context);
+        report.offerDetails();
     }
 
     private boolean observes() {
@@ -326,9 +335,11 @@ final class FirstRun {
             files.add(Map.of(readme, StarterFiles.readme(team)));
         }
         files.add(Map.of(folder.values(), StarterValues.text(values, pin, keys.statesPublic())));
+        Path details = report.addTo(files, folder);
         files.write();
         context.say("");
-        context.say("Wrote " + folder.root() + ". It contains no secrets; keep it in Git.");
+        context.say("Wrote " + folder.root() + ". It contains no secrets; keep it in Git. The details are in "
+                + details.getFileName() + ".");
         context.say("The private keys and tokens wait in " + secrets.folder().root() + " until you install.");
         context.say("Back up " + secrets.folder().statesKey() + ": without it, nobody can decrypt your states.");
         spare.ifPresent(it -> context.say(

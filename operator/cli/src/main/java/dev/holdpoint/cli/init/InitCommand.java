@@ -5,8 +5,6 @@ import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
-import dev.holdpoint.cli.adopt.AdoptReport;
-import dev.holdpoint.cli.adopt.Adoption;
 import dev.holdpoint.cli.folder.Home;
 import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.settings.MissingSignatures;
@@ -189,22 +187,8 @@ public final class InitCommand extends CliCommand {
         missing.addAll(MissingSignatures.of(context.settings(folder), SettingsReader.read(folder.roster())));
         List<String> steps = new ArrayList<>(stacks.cloud().roles().steps());
         stacks.ci().step().ifPresent(steps::add);
-        stacks.stacks().stream()
-                .map(Adoption.DraftedStack::stack)
-                .filter(stack -> stack.needs().stream()
-                        .anyMatch(need -> (need.kind() != AdoptReport.NeedKind.STATE
-                                        || stacks.cloud().observe())
-                                && need.kind() != AdoptReport.NeedKind.NETWORK))
-                .forEach(stack -> steps.add(
-                        "Give " + stack.name() + " what the comments in its file ask for: holdpoint settings edit -f "
-                                + ShellWord.of(folder.stacks().resolve(stack.file()))));
-        stacks.stacks().stream()
-                .flatMap(draft -> draft.stack().needs().stream())
-                .filter(need -> need.kind() == AdoptReport.NeedKind.NETWORK)
-                .map(AdoptReport.Need::name)
-                .distinct()
-                .forEach(server -> steps.add("Let runs reach " + server + " with a rule in runs.egress of "
-                        + folder.values() + " (docs/install/cluster-settings.md#networks)."));
+        steps.addAll(stacks.steps(folder));
+
         if (!missing.isEmpty()) {
             context.say("");
             context.say("Signatures are missing:");

@@ -63,7 +63,11 @@ record InitContext(InitOptions options, UserTerminal terminal, Map<Path, String>
 
     /** Prints one line of a summary. */
     void row(String title, String text) {
-        say("%-11s %s".formatted(title, text));
+        say(rowText(title, text));
+    }
+
+    static String rowText(String title, String text) {
+        return "%-11s %s".formatted(title, text);
     }
 
     boolean asks() {

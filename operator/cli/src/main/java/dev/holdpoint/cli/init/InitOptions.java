@@ -7,11 +7,17 @@ import dev.holdpoint.cli.ClusterOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The flags of {@code init}. A field is null when its flag is absent. */
 final class InitOptions {
+    static final String DETAILS = "print everything about each stack and CI file, in place of a summary";
+    static final String ENV =
+            "a plain environment variable for the Terragrunt units that read it with get_env; it is written to their stacks; may be given several times";
+
     @Option(
             names = "--repo",
             paramLabel = "URL",
@@ -139,6 +145,9 @@ final class InitOptions {
             description = "the engine of all stacks (default: as the repository pins it, else the bundled OpenTofu)")
     String engine;
 
+    @Option(names = "--env", paramLabel = "NAME=VALUE", description = ENV)
+    Map<String, String> unitEnvironment = new TreeMap<>();
+
     @Option(names = "--offline", description = "download no modules")
     boolean offline;
 
@@ -185,6 +194,9 @@ final class InitOptions {
             description =
                     "keep the new stacks' S3 backends current and locked; other backends are not supported yet (default: ask; with --yes, only if all earlier stacks do)")
     Boolean writeBack;
+
+    @Option(names = "--details", description = DETAILS)
+    boolean details;
 
     @Option(names = "--yes", description = "accept all defaults, and write without confirmation")
     boolean yes;

@@ -10,6 +10,7 @@ import dev.holdpoint.api.StackTrigger;
 import dev.holdpoint.api.UpstreamSpec;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.adopt.AdoptText;
 import dev.holdpoint.cli.adopt.Adoption;
 import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.settings.SettingsReader;
@@ -37,6 +38,7 @@ final class LaterRun {
     private final List<HasMetadata> existing;
     private final NewStacks.Template template;
     private final NewStacks stacks;
+    private final InitReport report;
     private final Roster roster;
     private final Optional<UserKey> key;
     private final Optional<RosterAddition> addition;
@@ -44,6 +46,7 @@ final class LaterRun {
     LaterRun(InitContext context, InstallFolder folder, Roster roster) {
         this.context = context;
         this.folder = folder;
+        this.report = new InitReport(context);
         this.roster = roster;
         existing = context.settings(folder);
         key = signingKey();
@@ -178,10 +181,11 @@ final class LaterRun {
     }
 
     void summarize() {
-        stacks.print(context);
+        stacks.print(report);
         stacks.local().print(stacks.stacks(), false);
-        stacks.ci().print(context);
+        stacks.ci().print(report);
         addition.ifPresent(it -> it.summarize(all(InfrastructureStack.class).toList()));
+        report.offerDetails();
         if (stacks.stacks().isEmpty()) {
             return;
         }
@@ -226,9 +230,12 @@ final class LaterRun {
             files.addSecret(LocalFiles.files(stacks.stacks(), secrets.folder()));
         }
         files.add(stacks.cloud().roles().files());
+        Path details = report.addTo(files, folder);
         files.write();
         context.say("");
-        texts.keySet().forEach(file -> context.say("Wrote " + file));
+        context.say("Wrote "
+                + AdoptText.some(texts.keySet().stream().map(Path::toString).toList(), 2) + ".");
+        context.say("The details are in " + details + ".");
         return List.copyOf(texts.keySet());
     }
 }

@@ -7,11 +7,12 @@ import dev.holdpoint.api.HoldsKind;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.RepositorySpec;
 import dev.holdpoint.api.StackSpec;
-import dev.holdpoint.api.Stage;
+import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.TemporaryFolder;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.adopt.AdoptOptions;
 import dev.holdpoint.cli.adopt.AdoptReport;
+import dev.holdpoint.cli.adopt.AdoptSummary;
 import dev.holdpoint.cli.adopt.AdoptText;
 import dev.holdpoint.cli.adopt.Adoption;
 import dev.holdpoint.cli.adopt.CheckoutStatus;
@@ -23,11 +24,11 @@ import dev.holdpoint.core.verdict.catalog.Holds;
 import dev.holdpoint.ports.backend.S3Backend;
 import dev.holdpoint.ports.state.StateBackend;
 import dev.holdpoint.review.catalog.CatalogFiles;
-import dev.holdpoint.review.text.Sentences;
 import dev.holdpoint.settings.edit.SettingsYaml;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -43,7 +44,7 @@ import java.util.stream.Collectors;
 /**
  * The stacks that {@code adopt} finds and the folder does not have yet, with a guard for each that stores data.
  *
- * @param report also lists the unsupported ones, which get no file
+ * @param report also lists those that get no file
  * @param guards by the name of the stack
  */
 record NewStacks(
@@ -143,7 +144,7 @@ record NewStacks(
                         : Optional.of(template.downloads().modules()),
                 local.values(taken::contains),
                 template.observe(),
-                Map.of());
+                options.unitEnvironment);
         return Adoption.preview(
                 index,
                 adopt,
@@ -190,9 +191,8 @@ record NewStacks(
         List<Adoption.DraftedStack> fresh = preview.drafts().stream()
                 .filter(draft -> isNew.test(draft.stack().name(), draft.spec()))
                 .toList();
-        List<Adoption.DraftedStack> supported = fresh.stream()
-                .filter(draft -> draft.stack().status() != AdoptReport.Readiness.UNSUPPORTED)
-                .toList();
+        List<Adoption.DraftedStack> supported =
+                fresh.stream().filter(draft -> draft.stack().getsFile()).toList();
         supported.forEach(draft -> cloud.roles().restrict(new PlanRoleLimits(draft, preview.drafts())));
         cloud.roles().addWriteBack(WriteBackChoice.backends(supported));
         Catalog catalog = CatalogFiles.load();
@@ -254,52 +254,88 @@ record NewStacks(
         return files;
     }
 
-    void print(InitContext context) {
-        context.say("");
-        AdoptText.printStacks(report, context.terminal()::say);
-        if (stacks.size() < report.stacks().size()) {
-            context.say("  Unsupported stacks get no file. Correct the repository, then run init again.");
-        }
-        List<String> others = stacks.stream()
-                .filter(draft -> draft.spec().stage != Stage.Production)
-                .map(draft -> draft.stack().name())
+    void print(InitReport out) {
+        out.fold(AdoptText.details(report), 0, AdoptSummary.of(report));
+        List<String> observed = stacks.stream()
+                .flatMap(draft -> StateBackend.of(draft.spec()).stream()
+                        .map(it -> draft.stack().name() + ": "
+                                + draft.stateAddress()
+                                        .map(any -> it.address())
+                                        .orElse(it.type() + ", address unknown")))
                 .toList();
-        if (!others.isEmpty() && context.options().stage == null) {
-            context.say("  Not production, judging by their names: " + String.join(", ", others) + ".");
-        }
-        if (stacks.stream().anyMatch(draft -> draft.spec().observes())) {
-            context.say("");
-            context.say("These stacks only observe. Plans read their state, without its lock, from:");
-            stacks.forEach(draft -> StateBackend.of(draft.spec())
-                    .ifPresent(backend ->
-                            context.say("  " + draft.stack().name() + ": " + Sentences.visible(backend.address()))));
-        }
+        out.list(
+                "These stacks only observe. Plans read their state, without its lock, from:",
+                observed,
+                "These stacks only observe. Plans read their states from your backends, without the lock.");
         Map<String, S3Backend> backends = WriteBackChoice.backends(stacks);
-        if (!backends.isEmpty()) {
-            context.say("");
-            context.say("Holdpoint keeps these states current in your bucket:");
-            backends.forEach((stack, backend) -> context.say("  " + stack + ": " + backend.address()
-                    + (backend.lockKinds().isEmpty() ? ", which has no lock; set use_lockfile" : ", locked")));
-        }
+        long unlocked = backends.values().stream()
+                .filter(it -> it.lockKinds().isEmpty())
+                .count();
+        out.list(
+                "Holdpoint keeps these states current in your bucket:",
+                backends.entrySet().stream()
+                        .map(it -> it.getKey() + ": " + it.getValue().address()
+                                + (it.getValue().lockKinds().isEmpty()
+                                        ? ", which has no lock; set use_lockfile"
+                                        : ", locked"))
+                        .toList(),
+                "Holdpoint keeps " + backends.size() + " states current in your buckets"
+                        + (unlocked == 0
+                                ? ", and locked."
+                                : ". No lock protects " + unlocked + " of them; set use_lockfile."));
         List<String> paired = stacks.stream()
                 .map(draft -> draft.stack().name())
                 .filter(staging::containsKey)
                 .toList();
-        if (!paired.isEmpty()) {
-            context.say("");
-            context.say("Staging first (docs/policy/staging-first.md):");
-            paired.forEach(name -> context.say("  " + name + " " + staging.get(name) + "."));
-        }
-        if (!guards.isEmpty()) {
-            context.say("");
-            context.say("Guarded against deletion:");
-            guards.forEach((stack, guard) -> context.say("  " + stack + ": "
-                    + (guard.types == null
-                            ? "all resources that store data, and unknown types"
-                            : String.join(", ", guard.types))));
-        }
-        cloud.print();
+        out.list(
+                "Staging first (docs/policy/staging-first.md):",
+                paired.stream()
+                        .map(name -> name + " " + staging.get(name) + ".")
+                        .toList(),
+                "Production stacks that wait for a staging stack: "
+                        + stacks.stream()
+                                .filter(it -> it.spec().staging != null)
+                                .count() + " of " + paired.size() + " (docs/policy/staging-first.md).");
+        out.list(
+                "Guarded against deletion:",
+                guards.entrySet().stream()
+                        .map(it -> it.getKey() + ": "
+                                + (it.getValue().types == null
+                                        ? "all resources that store data, and unknown types"
+                                        : String.join(", ", it.getValue().types)))
+                        .toList(),
+                "Guarded against deletion: the resources that store data in " + guards.size() + " stacks.");
+        cloud.print(out);
         cloud.warnOfSharedAccounts(
                 stacks.stream().map(Adoption.DraftedStack::spec).toList());
+    }
+
+    /** The steps that give the stacks what they lack. {@code install} says how to import states. */
+    List<String> steps(InstallFolder folder) {
+        List<String> files = stacks.stream()
+                .map(Adoption.DraftedStack::stack)
+                .filter(stack -> stack.needs().stream()
+                        .anyMatch(need -> !need.isImport() && need.kind() != AdoptReport.NeedKind.NETWORK))
+                .map(AdoptReport.AdoptedStack::file)
+                .toList();
+        List<String> servers = stacks.stream()
+                .flatMap(draft -> draft.stack().needs().stream())
+                .filter(need -> need.kind() == AdoptReport.NeedKind.NETWORK)
+                .map(AdoptReport.Need::name)
+                .distinct()
+                .toList();
+        List<String> steps = new ArrayList<>();
+        if (!files.isEmpty()) {
+            steps.add((files.size() == 1
+                            ? "Give the stack what it needs"
+                            : "Give " + files.size() + " stacks what they need, starting with the first")
+                    + ": holdpoint settings edit -f "
+                    + ShellWord.of(folder.stacks().resolve(files.getFirst())));
+        }
+        if (!servers.isEmpty()) {
+            steps.add("Let runs reach " + String.join(", ", servers) + " with a rule in runs.egress of "
+                    + folder.values() + " (docs/install/cluster-settings.md#networks).");
+        }
+        return steps;
     }
 }

@@ -17,7 +17,9 @@ import dev.holdpoint.settings.SettingsFile;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -60,6 +62,12 @@ public final class StackAddCommand extends DraftCommand {
                     "where the module for new AWS roles goes (default: the installation's folder if you have it, else ~/holdpoint-roles)")
     private Path roles;
 
+    @Option(names = "--env", paramLabel = "NAME=VALUE", description = InitOptions.ENV)
+    private Map<String, String> unitEnvironment = new TreeMap<>();
+
+    @Option(names = "--details", description = InitOptions.DETAILS)
+    private boolean details;
+
     @Mixin
     private CloudOptions cloud = new CloudOptions();
 
@@ -75,6 +83,8 @@ public final class StackAddCommand extends DraftCommand {
         options.commit = commit;
         options.engine = engine;
         options.stage = stage;
+        options.unitEnvironment = unitEnvironment;
+        options.details = details;
         options.cloud = cloud;
         options.noCluster = true;
         options.local.use = false;
@@ -87,7 +97,7 @@ public final class StackAddCommand extends DraftCommand {
         cloud.check();
         ProposedCommit.check(options, folder, true);
         NewStacks stacks = find(context, folder, ledger);
-        stacks.print(context);
+        stacks.print(new InitReport(context));
         if (stacks.stacks().isEmpty()) {
             throw UserError.badInputLine("there is no new stack to add"
                     + (commit == null ? "; for a root module in a pull request, pass --commit" : ""));
