@@ -137,6 +137,7 @@ public final class Adoption {
         named.forEach((name, one) -> drafts.add(drafter.draft(name, one)));
         StackLinks.connect(drafts);
         for (StackDraft draft : drafts) {
+            draft.roles.settle(draft, options.observe());
             if (options.observe()) {
                 ObservedBackend.applyTo(draft);
             }

@@ -4,6 +4,7 @@ import dev.holdpoint.api.AwsProfile;
 import dev.holdpoint.api.CloudSpec;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.cli.adopt.CloudUse.Cloud;
+import dev.holdpoint.core.scan.AwsLogin;
 import dev.holdpoint.core.scan.Constants;
 import dev.holdpoint.core.scan.LoadedModules;
 import dev.holdpoint.core.scan.eval.UnitValue;
@@ -33,6 +34,7 @@ final class CloudNeeds {
     private final Set<String> profiles = new TreeSet<>();
     private final List<String> regions = new ArrayList<>();
     private boolean withoutProfile;
+    private boolean hasRole;
     private boolean lacksRegion;
 
     private CloudNeeds(StackDraft draft) {
@@ -60,7 +62,7 @@ final class CloudNeeds {
                     Cloud.ofProvider(types.getOrDefault(provider.label(0), provider.label(0)))
                             .ifPresent(cloud -> {
                                 switch (cloud) {
-                                    case AWS -> needs.aws(provider, values);
+                                    case AWS -> values.instances(provider).forEach(it -> needs.aws(provider, it));
                                     case GOOGLE -> needs.google(provider, values);
                                     case AZURE -> needs.fixedLogin(provider, values, "client_id");
                                 }
@@ -69,13 +71,15 @@ final class CloudNeeds {
             }
         }
         modules.byFolder().values().forEach(needs::callerIdentity);
-        boolean implicit = clouds.contains(Cloud.AWS) && !needs.withoutProfile && needs.profiles.isEmpty();
+        boolean implicit =
+                clouds.contains(Cloud.AWS) && !needs.withoutProfile && needs.profiles.isEmpty() && !needs.hasRole;
         return new CloudUse(
                 clouds,
                 needs.profiles,
                 implicit || needs.withoutProfile,
                 implicit || needs.lacksRegion,
-                needs.regions.stream().findFirst());
+                needs.regions.stream().findFirst(),
+                RoleUse.NONE);
     }
 
     private void aws(Block provider, Constants.Scope values) {
@@ -85,28 +89,22 @@ final class CloudNeeds {
                 .filter(it -> it.matches(AwsProfile.REGION))
                 .ifPresent(regions::add);
 
-        Optional<UnitValue> profile = setting(provider, values, "profile");
-        Optional<String> name = profile.flatMap(UnitValue::string).filter(it -> it.matches(AwsProfile.NAME));
+        AwsLogin login = AwsLogin.of(provider, values);
+        draft.roles.addProvider(login);
+        if (!login.role().isAbsent()) {
+            // The role's profile takes the place of the block's own login.
+            hasRole = true;
+            return;
+        }
+        Optional<String> name = login.profile().string().filter(it -> it.matches(AwsProfile.NAME));
         name.ifPresent(profiles::add);
         withoutProfile |= name.isEmpty();
-        if (profile.isPresent() && name.isEmpty()) {
+        if (!login.profile().isAbsent() && name.isEmpty()) {
             draft.need(
                     NeedKind.CREDENTIAL,
                     "profile",
                     "The profile of " + label(provider)
                             + " is computed, or has an unsupported name. Add it to cloud.awsProfiles, or every plan fails.");
-        }
-        for (String block : List.of("assume_role", "assume_role_with_web_identity")) {
-            if (provider.body().blocks(block).stream()
-                            .anyMatch(it -> setting(it, values, "role_arn").isPresent())
-                    || provider.body().blocks("dynamic").stream()
-                            .anyMatch(it -> it.label(0).equals(block))
-                    || setting(provider, values, block).isPresent()) {
-                draft.need(NeedKind.CREDENTIAL, block, "Replace it with a profile, and add that to cloud.awsProfiles.");
-                draft.notes.add(
-                        label(provider) + " has " + block
-                                + ", so plans and applies would use the same role. Do not let the plan role assume a role that can write: plans run before anyone approves. Replace the block with a profile; cloud.awsProfiles gives that a role for each phase (docs/install/cloud-sign-in.md).");
-            }
         }
         List.of("access_key", "shared_config_files").forEach(it -> fixedLogin(provider, values, it));
     }
@@ -180,6 +178,7 @@ final class CloudNeeds {
                         NeedKind.CREDENTIAL,
                         "profile " + name,
                         "Add it to cloud.awsProfiles with a role for each phase, or every plan fails."));
+        RoleNeeds.report(draft);
         if (use.lacksAwsRegion()
                 && (given.plan == null
                         || given.plan.stream().noneMatch(it -> it.name.matches("AWS_(DEFAULT_)?REGION")))) {

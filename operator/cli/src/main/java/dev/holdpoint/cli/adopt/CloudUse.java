@@ -9,7 +9,7 @@ import java.util.Set;
  * What a root module's providers expect of the stack's cloud settings.
  *
  * @param awsProfiles the profiles that provider blocks name
- * @param awsWithoutProfile whether an AWS provider signs in without a profile
+ * @param awsWithoutProfile whether an AWS provider signs in with neither a profile nor a role
  * @param lacksAwsRegion whether an AWS provider takes its region from the environment
  * @param awsRegion the first region that a provider block names
  */
@@ -18,8 +18,9 @@ public record CloudUse(
         Set<String> awsProfiles,
         boolean awsWithoutProfile,
         boolean lacksAwsRegion,
-        Optional<String> awsRegion) {
-    static final CloudUse NONE = new CloudUse(Set.of(), Set.of(), false, false, Optional.empty());
+        Optional<String> awsRegion,
+        RoleUse awsRoles) {
+    static final CloudUse NONE = new CloudUse(Set.of(), Set.of(), false, false, Optional.empty(), RoleUse.NONE);
 
     /** The clouds that accept a run's token. */
     public enum Cloud {

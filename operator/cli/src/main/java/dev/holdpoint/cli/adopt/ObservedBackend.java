@@ -182,7 +182,8 @@ final class ObservedBackend {
         }
         if (cloud == Cloud.AWS && !written.containsKey("region")) {
             draft.backendLacksRegion = true;
-            use = new CloudUse(use.clouds(), use.awsProfiles(), use.awsWithoutProfile(), true, use.awsRegion());
+            use = new CloudUse(
+                    use.clouds(), use.awsProfiles(), use.awsWithoutProfile(), true, use.awsRegion(), use.awsRoles());
         }
         if (!use.clouds().contains(cloud)) {
             Set<Cloud> clouds = EnumSet.of(cloud);
@@ -192,7 +193,8 @@ final class ObservedBackend {
                     use.awsProfiles(),
                     use.awsWithoutProfile() || cloud == Cloud.AWS,
                     use.lacksAwsRegion(),
-                    use.awsRegion());
+                    use.awsRegion(),
+                    use.awsRoles());
         }
         draft.cloudUse = use;
     }

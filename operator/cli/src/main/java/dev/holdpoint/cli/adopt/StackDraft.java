@@ -64,6 +64,7 @@ final class StackDraft {
     Optional<LocalState> localState = Optional.empty();
 
     CloudUse cloudUse = CloudUse.NONE;
+    final RoleNeeds roles = new RoleNeeds();
 
     /** Whether the S3 backend that it observes takes its region from the environment. */
     boolean backendLacksRegion;

@@ -138,14 +138,16 @@ final class StateNeeds {
     private static Optional<String> remoteState(StackDraft draft, Block data, Constants.Scope values) {
         Map<String, String> settings = RemoteStateAddress.settings(values.argument(data, "config"));
         UnitValue workspace = values.argument(data, "workspace");
-        return values.argument(data, "backend")
-                .string()
-                .filter(type -> !settings.isEmpty())
+        Optional<String> backend = values.argument(data, "backend").string();
+        Optional<String> address = backend.filter(type -> !settings.isEmpty())
                 .flatMap(type -> address(
                         draft,
                         type,
                         settings,
                         workspace.isAbsent() ? "default" : workspace.string().orElse(UNKNOWN)));
+        backend.filter("s3"::equals)
+                .ifPresent(any -> draft.roles.addRemoteState(address, values.argument(data, "config")));
+        return address;
     }
 
     private static String workspace(StackDraft draft) {

@@ -51,6 +51,7 @@ final class UnitNeeds {
     }
 
     static void report(StackDraft draft, TerragruntUnit unit) {
+        draft.roles.addUnit(unit);
         unit.programs().forEach(program -> ProgramNeeds.report(draft, program));
         unit.environment()
                 .forEach(

@@ -9,7 +9,6 @@ import dev.holdpoint.cli.folder.AwsApplyRoles;
 import dev.holdpoint.cli.folder.AwsModule;
 import dev.holdpoint.cli.folder.InstallFolder;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +52,7 @@ record ApplyIdentity(StackFile file, String engine) {
         }
         List<Finding> all = new ArrayList<>();
         for (AwsModule roles : AwsModule.all(folder).stream()
-                .filter(it -> Files.exists(it.stackFile(name())))
+                .filter(it -> AwsApplyRoles.isIn(it, name()))
                 .toList()) {
             Path module = roles.root();
             String apply = roles.applyCommand(engine);

@@ -9,6 +9,7 @@ import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.doctor.SettingsProblem;
+import dev.holdpoint.cli.folder.TeamRoles;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.run.Installation;
@@ -16,9 +17,11 @@ import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * The stack of a cutover in the cluster. Every method reads anew.
@@ -96,5 +99,13 @@ record ClusterStack(KubernetesClient client, String name, Duration limit) {
                 .orElseThrow(() -> UserError.badInput(
                         "the cluster has no " + HasMetadata.getKind(kind) + " " + Sentences.visible(wanted)
                                 + "; `kubectl get " + HasMetadata.getPlural(kind) + "` lists them"));
+    }
+
+    /** The team's own roles in the stacks that enforce, and in these. */
+    TeamRoles teamRoles(Collection<String> names) {
+        return new TeamRoles(allStacks().stream()
+                .filter(it -> !it.getSpec().observes()
+                        || names.contains(it.getMetadata().getName()))
+                .collect(Collectors.toMap(it -> it.getMetadata().getName(), InfrastructureStack::getSpec)));
     }
 }

@@ -132,6 +132,10 @@ record CutoverUndo(List<ClusterStack> stacks, History ledger, Workplace user, Us
         if (modules.all().isEmpty()) {
             terminal.say("  In your plan roles, every Deny of these states");
         }
+        stacks.getFirst()
+                .teamRoles(backends.keySet())
+                .removal(backends.keySet())
+                .forEach(line -> terminal.say("  " + line));
         terminal.say("");
         List<String> unmerged = unmergedEdits();
         unmerged.forEach(terminal::say);

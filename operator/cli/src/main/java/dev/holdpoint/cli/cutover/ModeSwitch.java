@@ -6,6 +6,8 @@ import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.doctor.DoctorReport;
+import dev.holdpoint.cli.folder.AwsModule;
+import dev.holdpoint.cli.folder.TeamRoles;
 import dev.holdpoint.cli.route.SettingsRoute;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.stateimport.StateFile;
@@ -55,6 +57,7 @@ record ModeSwitch(List<MovingStack> stacks, Workplace user, Waivers waivers, Use
                         .map(state -> state.resources() + ", at " + StateMark.of(state))
                         .orElse("no resources, so nothing will be imported")
                 + "."));
+        sayTrust();
         if (!user.confirms("From now on only Holdpoint may apply " + MovingStack.names(stacks)
                 + ". Is the pipeline that applies " + (stacks.size() == 1 ? "it" : "them") + " turned off?")) {
             terminal.say(MovingStack.subject(stacks, "still observe") + ".");
@@ -72,6 +75,20 @@ record ModeSwitch(List<MovingStack> stacks, Workplace user, Waivers waivers, Use
         files.forEach(it ->
                 terminal.say("The stack " + it.name() + " now enforces, with version " + it.spec().version + "."));
         return Exit.DONE;
+    }
+
+    /** No check can try these roles: only an approved apply gets a token that they trust. */
+    private void sayTrust() {
+        List<String> names = stacks.stream().map(MovingStack::name).toList();
+        List<String> lines = stacks.getFirst()
+                .cluster()
+                .teamRoles(names)
+                .trust(names, user.folder().map(AwsModule::all).flatMap(TeamRoles::issuer));
+        if (!lines.isEmpty()) {
+            terminal.say("");
+            lines.forEach(terminal::say);
+            terminal.say("");
+        }
     }
 
     /** The states to import, by stack. */

@@ -6,6 +6,7 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.folder.AwsApplyRoles;
 import dev.holdpoint.cli.folder.AwsModule;
 import dev.holdpoint.cli.folder.InstallFolder;
+import dev.holdpoint.cli.folder.TeamRoles;
 import dev.holdpoint.cli.folder.WriteBackFiles;
 import dev.holdpoint.cli.host.Programs;
 import dev.holdpoint.cli.init.CloudAnswers.Pair;
@@ -53,8 +54,12 @@ final class AwsRolesModule {
         this.folder = folder;
     }
 
-    /** Adds a stack's roles to the account's module, and returns their ARNs. */
-    Pair add(String stack, StackSpec spec, String account, String region) {
+    /**
+     * Adds a stack's roles to the account's module, and returns their ARNs.
+     *
+     * @param applies false if the stack needs no new apply role in this account, now or after a cutover
+     */
+    Pair add(String stack, StackSpec spec, String account, String region, boolean applies) {
         Path module = modules.computeIfAbsent(account, any -> module(account, region));
         String name = "holdpoint-"
                 + (stack.length() <= MAX_STACK
@@ -64,12 +69,34 @@ final class AwsRolesModule {
                                         .hex()
                                         .substring(0, 8));
         String text = AwsModule.template("stack.tf").replace("@STACK@", stack).replace("@ROLE@", name);
-        addIfAbsent(module.resolve("stack-" + stack + ".tf"), observe ? AwsApplyRoles.without(text) : text);
+        addIfAbsent(
+                module.resolve("stack-" + stack + ".tf"),
+                !applies ? AwsApplyRoles.never(text) : observe ? AwsApplyRoles.without(text) : text);
         addStep(module, Optional.of(account), spec.engine.name);
         String arn = "arn:" + AwsModule.partition(region) + ":iam::" + account + ":role/" + name;
         Pair roles = new Pair(arn + "-plan", arn + "-apply");
-        arns.addAll(List.of(roles.plan(), roles.apply()));
+        arns.addAll(applies ? List.of(roles.plan(), roles.apply()) : List.of(roles.plan()));
         return roles;
+    }
+
+    /** For a stack that lists the roles which its code assumes, and so never has to assume one. */
+    void denyAssumingRoles(String stack, String account) {
+        addIfAbsent(
+                modules.get(account).resolve("stack-" + stack + ".assume.tf"),
+                AwsModule.template("assume.tf").replace("@STACK@", stack));
+    }
+
+    /** Writes what the team's own roles need before these new stacks can apply. A stack that observes gets that at its cutover. */
+    void addTeamRoles(Map<String, StackSpec> stacks) {
+        TeamRoles own = new TeamRoles(stacks);
+        if (!observe && !own.isEmpty()) {
+            Path file = folder.root().resolve("team-roles-" + new TreeSet<>(stacks.keySet()).getFirst() + ".txt");
+            Optional<String> known = issuer.or(() -> TeamRoles.issuer(AwsModule.all(folder)));
+            List<String> lines = new ArrayList<>(own.trust(known));
+            lines.addAll(own.denial());
+            files.put(file, String.join("\n", lines) + "\n");
+            steps.put(file, "Let applies use your own AWS roles, as " + file + " says.");
+        }
     }
 
     /** Adds the policies about states to the stack's new files, once the states of all stacks are known. */
@@ -226,7 +253,7 @@ final class AwsRolesModule {
     List<String> warnings() {
         List<String> warnings = new ArrayList<>(notes);
         if (!modules.isEmpty()) {
-            warnings.add((observe
+            warnings.add((observe || arns.stream().noneMatch(arn -> arn.endsWith("-apply"))
                             ? "A new plan role can read most of the account, including its secrets. You can narrow it in "
                             : "A new apply role is an administrator, and a new plan role can read most of the account, including its secrets. You can narrow both in ")
                     + modules.values().stream().map(Path::toString).collect(Collectors.joining(" and ")) + ".");

@@ -12,7 +12,7 @@ import java.util.Set;
 
 /** The value of each cloud flag for a stack: from the command line, or else from the person, who is asked each question once. */
 final class CloudAnswers {
-    private static final String LATER = "later";
+    static final String LATER = "later";
 
     private final InitContext context;
     private final boolean observe;

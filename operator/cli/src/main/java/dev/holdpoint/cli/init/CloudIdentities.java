@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Builds the {@code cloud} of each new stack from flags, answers, and what the earlier stacks have in common. */
@@ -45,6 +44,7 @@ final class CloudIdentities {
     private final CloudAnswers answers;
     private final List<StackSpec> earlier;
     private final AwsRolesModule roles;
+    private final AssumedRoles assumed;
     private final boolean observe;
     private final Map<String, CloudSpec> chosen = new TreeMap<>();
     private final Set<String> profiles = new HashSet<>();
@@ -56,6 +56,7 @@ final class CloudIdentities {
         this.context = context;
         this.earlier = earlier;
         this.answers = new CloudAnswers(context, observe);
+        this.assumed = new AssumedRoles(context);
         this.roles = new AwsRolesModule(context, folder, observe);
     }
 
@@ -106,7 +107,8 @@ final class CloudIdentities {
     private Optional<CloudSpec> aws(String stack, StackSpec spec, CloudUse use, EarlierClouds usual) {
         Map<String, String> shared = shared(usual, "AWS_.*");
         answers.given(Flag.AWS_REGION, stack).ifPresent(region -> shared.put("AWS_REGION", region));
-        AwsSignIn signIn = new AwsSignIn(answers, context.options().cloud.awsProfiles, stack, spec.stage, use, usual);
+        AwsSignIn signIn = new AwsSignIn(
+                answers, context.options().cloud.awsProfiles().accounts(), stack, spec.stage, use, usual, assumed);
         profiles.addAll(use.awsProfiles());
         if (signIn.isEmpty()) {
             return Optional.empty();
@@ -118,12 +120,18 @@ final class CloudIdentities {
         String region = use.awsRegion()
                 .or(() -> Optional.ofNullable(shared.get("AWS_REGION")).filter(Flag.AWS_REGION::accepts))
                 .orElse("us-east-1");
-        Function<String, Pair> create = account -> roles.add(stack, spec, account, region);
+        AwsSignIn.NewRoles create = (account, applies) -> {
+            Pair pair = roles.add(stack, spec, account, region, applies);
+            if (signIn.listsRoles()) {
+                roles.denyAssumingRoles(stack, account);
+            }
+            return pair;
+        };
         shared.putIfAbsent("AWS_WEB_IDENTITY_TOKEN_FILE", RunPaths.CLOUD_FOLDER + "/token");
         CloudSpec cloud = spec(Cloud.AWS.audience(), AWS_ROLE, signIn.roles(create), shared, Map.of());
         List<AwsProfile> named = signIn.profiles(create);
         cloud.awsProfiles = named.isEmpty() ? null : named;
-        if (named.size() < use.awsProfiles().size()) {
+        if (!signIn.knowsProfiles(use)) {
             warnings.add("The providers of " + stack
                     + " may use several AWS accounts. Name the account of each profile with --aws-profile.");
         }
@@ -209,7 +217,8 @@ final class CloudIdentities {
     void checkFlags(Set<String> stacks) {
         CloudOptions options = context.options().cloud;
         List<String> unused = answers.unused(stacks);
-        options.awsProfiles.keySet().stream()
+        unused.addAll(assumed.unused(stacks));
+        options.awsProfiles().accounts().keySet().stream()
                 .filter(name -> !profiles.contains(name))
                 .forEach(name -> unused.add("--aws-profile " + name));
         options.environment.keySet().stream()

@@ -4,6 +4,7 @@ import dev.holdpoint.api.AwsProfile;
 import dev.holdpoint.api.CloudVariable;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.review.derive.CloudEnvironment;
+import dev.holdpoint.review.scan.AwsRoles;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -76,9 +77,17 @@ final class CloudOptions {
 
     @Option(
             names = "--aws-profile",
-            paramLabel = "PROFILE=ID",
-            description = "the AWS account of a profile that provider blocks name")
-    Map<String, String> awsProfiles = new LinkedHashMap<>();
+            paramLabel = "PROFILE=ID|[STACK=]ARN",
+            description =
+                    "the AWS account of a profile that provider blocks name, or a role whose ARN an assume_role computes")
+    private List<String> awsProfiles = new ArrayList<>();
+
+    @Option(
+            names = "--aws-admin-for",
+            paramLabel = "ARN",
+            description =
+                    "apply as a new administrator role in place of this role, which your code assumes (default: applies keep your role)")
+    List<String> awsAdminFor = new ArrayList<>();
 
     @Option(
             names = "--oidc-issuer",
@@ -162,11 +171,16 @@ final class CloudOptions {
         };
     }
 
+    ProfileFlags awsProfiles() {
+        return ProfileFlags.of(awsProfiles);
+    }
+
     /** Refuses invalid values, before any slow step. */
     void check() {
         Stream.of(Flag.values()).forEach(this::byStack);
-        if (!awsProfiles.values().stream().allMatch(Flag.AWS_ACCOUNT::accepts)) {
-            throw UserError.badInput("--aws-profile takes a profile and its account ID, such as prod=123456789012");
+        awsProfiles();
+        if (!awsAdminFor.stream().allMatch(AwsRoles::isArn)) {
+            throw UserError.badInput("--aws-admin-for takes an ARN such as arn:aws:iam::123456789012:role/deploy");
         }
         if (issuer != null && !ClusterIssuer.isValid(issuer)) {
             throw UserError.badInput("--oidc-issuer takes an https URL without a user or a query");

@@ -195,6 +195,9 @@ record NewStacks(
                 fresh.stream().filter(draft -> draft.stack().getsFile()).toList();
         supported.forEach(draft -> cloud.roles().restrict(new PlanRoleLimits(draft, preview.drafts())));
         cloud.roles().addWriteBack(WriteBackChoice.backends(supported));
+        cloud.roles()
+                .addTeamRoles(supported.stream()
+                        .collect(Collectors.toMap(it -> it.stack().name(), Adoption.DraftedStack::spec)));
         Catalog catalog = CatalogFiles.load();
         Map<String, GuardSpec> guards = new LinkedHashMap<>();
         supported.forEach(draft -> draft.guard()

@@ -37,7 +37,11 @@ final class AdoptCloudTest {
         profile = var.name                                      | AWS_REGION,aws,profile shop
         region = "eu-west-1";profile = var.none                 | aws
         region = "eu-west-1";profile = md5(var.name)          | aws,profile
-        region = "eu-west-1";assume_role { role_arn = "arn" }   | assume_role,aws
+        region = "eu-west-1";assume_role { role_arn = "arn" }   | aws,computed role
+        region = "eu-west-1";assume_role { role_arn = "arn:aws:iam::222222222222:role/${var.name}" } | aws,role arn:aws:iam::222222222222:role/shop
+        region = "eu-west-1";profile = "base";assume_role { role_arn = md5(var.name) } | aws,computed role
+        region = "eu-west-1";dynamic "assume_role" {;for_each = [];content { role_arn = md5(var.name) };} | aws
+        region = "eu-west-1";dynamic "assume_role" {;for_each = ["a", var.name];iterator = it;content { role_arn = "arn:aws:iam::222222222222:role/${it.value}" };} | aws,role arn:aws:iam::222222222222:role/shop
         region = "eu-west-1";assume_role { role_arn = var.none }| aws
         """)
     void provider_settings(String settings, String needs) throws IOException {
@@ -49,8 +53,25 @@ final class AdoptCloudTest {
             }""".formatted(settings.replace(';', '\n')));
 
         assertThat(stack.needs()).extracting(AdoptReport.Need::name).containsExactly(needs.split(","));
-        assertThat(stack.notes().toString().contains("Do not let the plan role assume"))
-                .isEqualTo(needs.contains("assume_role"));
+    }
+
+    @Test
+    void a_dropped_session_policy_is_reported_once_with_its_role() throws IOException {
+        String block = """
+            provider "aws" {
+              alias = "%s"
+              assume_role {
+                role_arn    = "arn:aws:iam::222222222222:role/dns"
+                policy_arns = ["arn:aws:iam::aws:policy/AmazonRoute53FullAccess"]
+              }
+            }
+            """;
+
+        assertThat(adopt(block.formatted("a") + block.formatted("b")).notes())
+                .filteredOn(note -> note.contains("session policy"))
+                .singleElement()
+                .asString()
+                .contains("arn:aws:iam::222222222222:role/dns");
     }
 
     @Test

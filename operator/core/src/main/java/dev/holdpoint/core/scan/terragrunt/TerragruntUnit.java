@@ -46,6 +46,7 @@ public final class TerragruntUnit {
      *
      * @param contents empty if only a run can compute them
      * @param refers whether the literal parts of the contents refer to variables, locals, data sources or modules
+     * @param namesRole whether those parts have an {@code assume_role}
      */
     public record Generated(
             String label,
@@ -53,6 +54,7 @@ public final class TerragruntUnit {
             Optional<String> contents,
             String ifExists,
             boolean refers,
+            boolean namesRole,
             String file,
             int line) {}
 

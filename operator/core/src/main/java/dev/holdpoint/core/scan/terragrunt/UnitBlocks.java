@@ -272,9 +272,9 @@ final class UnitBlocks {
                         "Give it a plain file name.");
                 continue;
             }
-            boolean refers = block.block().body().attribute("contents").stream()
+            List<String> literals = block.block().body().attribute("contents").stream()
                     .flatMap(it -> UnitSyntax.literals(it.value()))
-                    .anyMatch(REFERENCE.asPredicate());
+                    .toList();
             if (text.isEmpty()) {
                 // A provider block in it may run a script.
                 effect("capability-provider", block, "", UnitEffect.Reach.FILES);
@@ -284,7 +284,8 @@ final class UnitBlocks {
                     name.get(),
                     text,
                     block.arguments().get("if_exists").string().orElse("error"),
-                    refers,
+                    literals.stream().anyMatch(REFERENCE.asPredicate()),
+                    literals.stream().anyMatch(it -> it.contains("assume_role")),
                     block.file().path(),
                     block.block().line()));
         }
