@@ -730,7 +730,7 @@ spec:
                       - name
                       - secret
                       type: object
-                    maxItems: 32
+                    maxItems: 128
                     type: array
                     x-kubernetes-list-type: atomic
                   planEnv:
@@ -757,7 +757,7 @@ spec:
                       - name
                       - secret
                       type: object
-                    maxItems: 32
+                    maxItems: 128
                     type: array
                     x-kubernetes-list-type: atomic
                   variables:
@@ -784,7 +784,7 @@ spec:
                       - name
                       - secret
                       type: object
-                    maxItems: 32
+                    maxItems: 128
                     type: array
                     x-kubernetes-list-type: atomic
                 type: object

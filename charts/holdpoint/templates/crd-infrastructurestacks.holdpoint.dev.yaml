@@ -727,7 +727,7 @@ spec:
                       - name
                       - secret
                       type: object
-                    maxItems: 32
+                    maxItems: 128
                     type: array
                     x-kubernetes-list-type: atomic
                   planEnv:
@@ -754,7 +754,7 @@ spec:
                       - name
                       - secret
                       type: object
-                    maxItems: 32
+                    maxItems: 128
                     type: array
                     x-kubernetes-list-type: atomic
                   variables:
@@ -781,7 +781,7 @@ spec:
                       - name
                       - secret
                       type: object
-                    maxItems: 32
+                    maxItems: 128
                     type: array
                     x-kubernetes-list-type: atomic
                 type: object

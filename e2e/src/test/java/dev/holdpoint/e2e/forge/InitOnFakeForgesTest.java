@@ -283,6 +283,41 @@ class InitOnFakeForgesTest {
     }
 
     @Test
+    void a_unit_gets_its_address_by_env_and_a_later_backend_file_gets_a_stack() throws Exception {
+        String root = "terraform {\n  backend \"s3\" {}\n}\nresource \"terraform_data\" \"a\" {}\n";
+        String backend = "bucket = \"%s\"\nkey = \"web\"\n";
+        Map<String, String> files = Map.of(
+                "mail/main.tf",
+                root,
+                "mail/terragrunt.hcl",
+                """
+                remote_state {
+                  backend = "s3"
+                  config  = { bucket = "otter-${get_env("TIER")}", key = "mail", region = "eu-north-1" }
+                }
+                """,
+                "web/main.tf",
+                root,
+                "web/prod.tfbackend",
+                backend.formatted("prod"));
+        try (GitLabRepository gitlab = gitLabWith(files)) {
+            assertThat(init(gitlab, "--approver", "ada", "--observe").output())
+                    .contains("1 no file without --env: mail", "variable TIER", "web: s3 prod/web");
+            pc.push(
+                    gitlab.gitUrl(),
+                    gitlab.token("ada"),
+                    gitlab.caFile(),
+                    Map.of("web/dev.tfbackend", backend.formatted("dev")));
+
+            Cli run = init(gitlab, "--env", "TIER=prod");
+
+            assertThat(run.output()).contains("mail: s3 otter-prod/mail", "web-dev: s3 dev/web");
+            assertThat(InitWorkstation.contents(pc.folder.stacks()))
+                    .containsOnlyKeys("mail.yaml", "web.yaml", "web-dev.yaml");
+        }
+    }
+
+    @Test
     void on_gitlab_a_project_in_a_subgroup_works_with_a_reader_that_has_no_api_scope() throws Exception {
         try (GitLabRepository gitlab = GitLabRepository.premium(Files.createDirectory(temp.resolve("forge")))) {
             pc.push(gitlab.gitUrl(), gitlab.token("ada"), gitlab.caFile(), FILES);

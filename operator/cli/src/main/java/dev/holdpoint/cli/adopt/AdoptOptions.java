@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param modules empty to fetch nothing
  * @param observe whether the stacks only plan, against the state in their present backend
  * @param unitEnvironment values for the variables that Terragrunt units read with {@code get_env}
+ * @param earlier the stacks that the installation has, by name
  */
 public record AdoptOptions(
         String repository,
@@ -27,7 +28,33 @@ public record AdoptOptions(
         Optional<OutsideModules> modules,
         LocalValues localValues,
         boolean observe,
-        Map<String, String> unitEnvironment) {
+        Map<String, String> unitEnvironment,
+        Map<String, StackSpec> earlier) {
+    /** Without earlier stacks, apart from those in the output folder. */
+    public AdoptOptions(
+            String repository,
+            List<String> policies,
+            List<String> requesters,
+            boolean pullRequests,
+            Optional<String> engine,
+            Optional<String> baseline,
+            Optional<OutsideModules> modules,
+            LocalValues localValues,
+            boolean observe,
+            Map<String, String> unitEnvironment) {
+        this(
+                repository,
+                policies,
+                requesters,
+                pullRequests,
+                engine,
+                baseline,
+                modules,
+                localValues,
+                observe,
+                unitEnvironment,
+                Map.of());
+    }
     /** Downloads modules. */
     public interface OutsideModules {
         /** The tree with the modules that it calls from outside the repository. Throws {@code Stalled} or {@code Unavailable} if a download fails. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -27,6 +28,7 @@ public final class Adoption {
     private final Map<String, String> skipped;
     private final List<String> notes;
     private final VariableFiles variables;
+    private final BackendFiles backends;
 
     private Adoption(RepositoryIndex index, List<String> notes) {
         this.index = index;
@@ -34,7 +36,8 @@ public final class Adoption {
         this.skipped = new TreeMap<>(found.skipped());
         this.notes = new ArrayList<>(notes);
         this.notes.addAll(new CdkApps(index, found).notes());
-        this.variables = new VariableFiles(index, found);
+        this.backends = new BackendFiles(index, found);
+        this.variables = new VariableFiles(index, found, backends);
     }
 
     /**
@@ -131,8 +134,14 @@ public final class Adoption {
     private List<StackDraft> drafts(
             AdoptOptions options, StackFiles files, Adjustment adjust, CloudUse.Identities identities) {
         check(options, files);
-        Map<String, Deployment> named = StackNames.of(deployments(), index.name(), files::pathOf);
-        StackDrafter drafter = new StackDrafter(index, found, options, named);
+        SortedMap<String, StackSpec> known = new TreeMap<>(files.stacks());
+        known.putAll(options.earlier());
+        known.values().removeIf(spec -> !options.repository().equals(spec.repository));
+        EarlierStacks earlier = new EarlierStacks(known);
+        SortedMap<String, Deployment> named = StackNames.of(
+                deployments(), index.name(), name -> files.pathOf(name).or(() -> earlier.pathOf(name)));
+        notes.addAll(earlier.rename(named));
+        StackDrafter drafter = new StackDrafter(index, found, options, named, earlier);
         List<StackDraft> drafts = new ArrayList<>();
         named.forEach((name, one) -> drafts.add(drafter.draft(name, one)));
         StackLinks.connect(drafts);
@@ -157,6 +166,12 @@ public final class Adoption {
             notes.add("No stack uses these variable files: " + AdoptText.some(unused, MAX_FILES)
                     + ". If your CI passes one with -var-file, add it to that stack's varFiles.");
         }
+        List<String> unpaired = backends.unused(drafts);
+        if (!unpaired.isEmpty()) {
+            notes.add("No stack uses these backend files: " + AdoptText.some(unpaired, MAX_FILES)
+                    + ". If one names a state of its own, copy a stack for it.");
+        }
+        notes.addAll(UnitEnvironment.notes(options.unitEnvironment(), drafts));
         return drafts;
     }
 
@@ -205,7 +220,10 @@ public final class Adoption {
             if (!discovers.test(root)) {
                 skipped.put(root, "not a project of atlantis.yaml");
             } else if (!projects.contains(root)) {
-                all.addAll(found.isTerragruntStack(root) ? List.of(new Deployment(root)) : variables.deployments(root));
+                all.addAll(
+                        found.isTerragruntStack(root)
+                                ? List.of(new Deployment(root))
+                                : backends.addTo(root, variables.deployments(root)));
             }
         }
         return all;

@@ -12,6 +12,7 @@ import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.hcl.Expr;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -113,11 +114,19 @@ final class CloudNeeds {
         List.of("credentials", "impersonate_service_account").forEach(it -> fixedLogin(provider, values, it));
     }
 
+    /** {@link ProviderKeys} has dealt with a key from a variable. */
     private void fixedLogin(Block provider, Constants.Scope values, String name) {
-        if (setting(provider, values, name).isPresent()) {
-            draft.notes.add(
-                    label(provider) + " sets " + name
-                            + ", which overrides the stack's cloud for both plans and applies. Remove it, so that plans sign in read-only.");
+        boolean handled = !draft.keyVariables.isEmpty()
+                && name.matches("access_key|credentials")
+                && Blocks.value(provider, name).stream()
+                        .flatMap(Blocks::within)
+                        .anyMatch(it -> it instanceof Expr.Reference reference
+                                && reference.names().getFirst().matches("var|local"));
+        if (!handled && setting(provider, values, name).isPresent()) {
+            draft.need(
+                    NeedKind.CREDENTIAL,
+                    name + " of provider " + provider.label(0),
+                    "It overrides the stack's cloud for both plans and applies. Remove it, so that plans sign in read-only.");
         }
     }
 
@@ -167,10 +176,10 @@ final class CloudNeeds {
                         cloud -> draft.need(
                                 NeedKind.CREDENTIAL,
                                 cloud.name().toLowerCase(Locale.ROOT),
-                                given.tokenAudience == null
+                                given.tokenAudience == null && cloud == Collections.min(use.clouds())
                                         ? "Set cloud: a read-only role for plans"
                                                 + (draft.spec.observes() ? "." : " and a role for applies.")
-                                        : "A run's token is for one cloud. Add this one's credentials to secrets.planEnv (read-only) and secrets.applyEnv."));
+                                        : "The stack uses several clouds, and a run's token is for one. Add this one's credentials to secrets.planEnv (read-only) and secrets.applyEnv."));
         use.awsProfiles().stream()
                 .filter(name ->
                         given.awsProfiles == null || given.awsProfiles.stream().noneMatch(it -> it.name.equals(name)))

@@ -3,6 +3,7 @@ package dev.holdpoint.cli.adopt;
 import dev.holdpoint.api.ProviderSpec;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.core.scan.LoadedModules;
+import dev.holdpoint.core.scan.ShortLivedTokens;
 import dev.holdpoint.core.scan.hcl.Attribute;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.hcl.Expr;
@@ -75,10 +76,17 @@ final class CredentialNeeds {
             } else {
                 draft.need(
                         NeedKind.CREDENTIAL,
-                        type,
+                        "provider " + provider.source,
                         "If this provider signs in by environment variables, add them to " + AS_ENVIRONMENT);
             }
         }
+        modules.byFolder().values().stream()
+                .flatMap(module -> ShortLivedTokens.usedIn(module).stream())
+                .forEach(
+                        name -> draft.need(
+                                NeedKind.CREDENTIAL,
+                                name,
+                                "The plan stores this token of its read-only identity, and the apply would use it, or find it expired. Use the ephemeral resource or an exec block (docs/install/cloud-sign-in.md)."));
         if (signsInToEks(modules, types)) {
             draft.need(
                     NeedKind.CREDENTIAL,

@@ -37,6 +37,9 @@ final class Deployment {
     final Set<String> environmentNames = new TreeSet<>();
     /** The {@code -backend-config} arguments: KEY=VALUE, or a file. */
     final List<String> backendConfig = new ArrayList<>();
+    /** The values by which its backend files tell its state from the others of its folder. */
+    final List<String> addressParts = new ArrayList<>();
+
     /** Names of Atlantis projects that are applied first. */
     final List<String> dependsOn = new ArrayList<>();
 

@@ -24,9 +24,11 @@ import java.util.stream.Stream;
 
 /**
  * Chooses an engine that a stack's code runs on: the one that its folder pins, that wrote its local state, or that other root modules
- * pin, else the bundled OpenTofu.
+ * pin. Else it is Terraform if a lock file or the CI shows that, or the bundled OpenTofu.
  */
 final class EngineChoice {
+    static final String VERSION_NEED = "engine version";
+
     private static final String OLDEST_TERRAFORM = "1.5.7";
 
     private static final String UPGRADE =
@@ -35,6 +37,16 @@ final class EngineChoice {
 
     private static final Pattern SERIES =
             Pattern.compile("(?:latest:\\^?|prefix:|v)?([0-9]{1,4}(?:\\.[0-9]{1,4})?)(?:\\.[x*]?|\\.\\.[*+]\\$?)?");
+
+    private static final String TERRAFORM_REGISTRY = "registry.terraform.io/";
+    private static final String OPENTOFU_REGISTRY = "registry.opentofu.org/";
+
+    private final RepositoryIndex index;
+    private final CiEvidence ci;
+    private final EarlierStacks earlier;
+
+    /** Whether lock files or CI show Terraform, and nothing shows OpenTofu. */
+    private final boolean usesTerraform;
 
     private final ToolVersions pins;
     private final Optional<EngineSpec> given;
@@ -49,11 +61,19 @@ final class EngineChoice {
             Optional<EngineSpec> given,
             Collection<Deployment> all,
             RootDiscovery found,
-            RepositoryIndex index) {
+            RepositoryIndex index,
+            CiEvidence ci,
+            EarlierStacks earlier) {
+        this.index = index;
+        this.ci = ci;
+        this.earlier = earlier;
+        this.usesTerraform = (ci.runsTerraform() || all.stream().anyMatch(one -> locks(one, TERRAFORM_REGISTRY)))
+                && !ci.runsOpenTofu()
+                && all.stream().noneMatch(one -> locks(one, OPENTOFU_REGISTRY));
         this.pins = pins;
         this.given = given;
         if (given.isEmpty()) {
-            all.forEach(one -> followLockFile(one, index));
+            all.forEach(this::followLockFile);
         }
         this.usual = all.stream()
                 .flatMap(one -> exactPin(one, found).stream())
@@ -67,11 +87,8 @@ final class EngineChoice {
     }
 
     /** OpenTofu's lock file outweighs a pin of Terraform, unless the root module's own folder has that pin. */
-    private void followLockFile(Deployment deployment, RepositoryIndex index) {
-        boolean isOpenTofus = index.body(CommittedLock.path(deployment.path)).stream()
-                .flatMap(lock -> lock.blocks("provider").stream())
-                .anyMatch(provider -> provider.label(0).startsWith("registry.opentofu.org/"));
-        if (!isOpenTofus || deployment.engine.isPresent()) {
+    private void followLockFile(Deployment deployment) {
+        if (!locks(deployment, OPENTOFU_REGISTRY) || deployment.engine.isPresent()) {
             return;
         }
         Optional<String> terraformPin = request(deployment)
@@ -84,6 +101,47 @@ final class EngineChoice {
             terraformPin.ifPresent(file -> deployment.notes.add(file
                     + " pins Terraform, but OpenTofu wrote this root module's lock file. To choose, pass --engine."));
         }
+    }
+
+    private boolean locks(Deployment deployment, String registry) {
+        return index.body(CommittedLock.path(deployment.path)).stream()
+                .flatMap(lock -> lock.blocks("provider").stream())
+                .anyMatch(provider -> provider.label(0).startsWith(registry));
+    }
+
+    /** Terraform for a root module without a pin. A switch to OpenTofu would change its lock file, and hinder the way back. */
+    private Optional<EngineSpec> ofEvidence(StackDraft draft, List<String> constraints, EngineFeatures features) {
+        boolean ownLock = locks(draft.deployment, TERRAFORM_REGISTRY);
+        if (draft.deployment.engine.equals(Optional.of(EngineName.OpenTofu))
+                || !(usesTerraform || (ownLock && !ci.runsOpenTofu()))
+                || !features.existIn(EngineName.Terraform)
+                || earlier.useOpenTofu(draft.name)) {
+            return Optional.empty();
+        }
+        Optional<String> ofCi = ci.terraformVersion()
+                .filter(it ->
+                        isSupported(EngineName.Terraform, it) && fits(EngineName.Terraform, it, constraints, features));
+        Optional<String> version = ofCi.or(() ->
+                EngineReleases.newest(EngineName.Terraform, features.constraints(EngineName.Terraform, constraints)));
+        version.ifPresent(
+                it -> draft.notes.add(
+                        ofCi.isPresent()
+                                ? "The engine is Terraform " + it
+                                        + ", which the CI files name. To choose, pass --engine."
+                                : "Lock files or CI files show Terraform, but no version, so engine.version is the newest that fits. Set it to the one that last wrote the state, or pass --engine."));
+        return version.map(it -> engine(EngineName.Terraform, it));
+    }
+
+    /** A pin that the code refuses cannot be the one that runs it today. */
+    private static EngineSpec fitting(StackDraft draft, EngineSpec pinned, List<String> constraints) {
+        Optional<String> other = VersionRange.allowsEngine(constraints, pinned.version)
+                ? Optional.empty()
+                : EngineReleases.after(pinned.version, pinned.name, constraints)
+                        .or(() -> EngineReleases.newest(pinned.name, constraints))
+                        .filter(it -> isSupported(pinned.name, it));
+        other.ifPresent(it -> draft.notes.add("The repository pins a release of " + pinned.name
+                + " that required_version refuses, so the stack uses " + it + ". To choose, pass --engine."));
+        return engine(pinned.name, other.orElse(pinned.version));
     }
 
     private Optional<Release> exactPin(Deployment deployment, RootDiscovery found) {
@@ -174,9 +232,11 @@ final class EngineChoice {
         List<String> constraints = EngineReleases.constraints(modules);
         EngineFeatures features = EngineFeatures.of(modules);
         EngineSpec engine = given.or(() -> requested(draft, constraints)
-                        .map(it -> supported(draft, it, features.constraints(it.name, constraints))))
+                        .map(it -> supported(draft, it, features.constraints(it.name, constraints)))
+                        .map(it -> fitting(draft, it, constraints)))
                 .or(() -> ofState(draft, constraints))
                 .or(() -> hasTofuFiles ? Optional.empty() : ofOtherRoots(draft, constraints, features))
+                .or(() -> hasTofuFiles ? Optional.empty() : ofEvidence(draft, constraints, features))
                 .orElseGet(() -> derived(draft, constraints, features, hasTofuFiles));
         engine.upgrades = EngineUpgrades.Allow;
 
@@ -190,13 +250,13 @@ final class EngineChoice {
         } else if (!VersionRange.allowsEngine(constraints, version)) {
             draft.need(
                     NeedKind.TOOL,
-                    engine.name.name().toLowerCase(Locale.ROOT),
+                    VERSION_NEED,
                     "Set engine.version to a release that fits required_version " + String.join(", ", constraints)
                             + ".");
         } else if (!fits(engine.name, version, List.of(), features)) {
             draft.need(
                     NeedKind.TOOL,
-                    engine.name.name().toLowerCase(Locale.ROOT),
+                    VERSION_NEED,
                     "The code uses " + features.text() + ", so it does not run on " + engine.name + " " + version
                             + ". Pass --engine.");
         }

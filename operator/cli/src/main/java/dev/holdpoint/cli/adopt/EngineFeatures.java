@@ -26,6 +26,7 @@ record EngineFeatures(List<Feature> used) {
             new Feature("for_each in an import", both("1.7", "1.7"), has("import", sets("for_each"))),
             new Feature("an import by identity", both("1.12", "1.12"), has("import", sets("identity"))),
             new Feature("a computed module source", both("1.15", "1.8"), has("module", ConstantSources::wasComputed)),
+            new Feature("constant variables", both("1.15", "1.12"), has("variable", sets("const"))),
             new Feature(
                     "for_each in a provider", Map.of(EngineName.OpenTofu, "1.9"), has("provider", sets("for_each"))),
             new Feature("lifecycle.enabled", Map.of(EngineName.OpenTofu, "1.11"), inLifecycle(sets("enabled"))),

@@ -3,6 +3,7 @@ package dev.holdpoint.cli.adopt;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +37,8 @@ final class Environments {
             List<String> words = place.subList(shared, place.size());
             String name = String.join("-", words);
             one.label = deepest.size() == 1 && RepoPaths.segments(root).containsAll(words) ? "" : name;
-            one.environment = Optional.of(name).filter(any -> !name.isEmpty());
+            one.environment =
+                    Optional.of(String.join("-", new LinkedHashSet<>(words))).filter(any -> !name.isEmpty());
             one.names.addAll(words);
             files.stream()
                     .filter(file -> isBelow(place, places.get(file)))

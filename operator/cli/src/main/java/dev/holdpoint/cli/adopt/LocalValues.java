@@ -63,7 +63,10 @@ public record LocalValues(BiPredicate<String, Set<String>> consent, Set<String> 
         for (Block variable : root.blocks("variable")) {
             String name = variable.label(0);
             Assignment set = last.get(name);
-            if (set == null || !local.contains(set.file()) || draft.deployment.variables.containsKey(name)) {
+            if (set == null
+                    || !local.contains(set.file())
+                    || draft.deployment.variables.containsKey(name)
+                    || draft.keyVariables.contains(name)) {
                 continue;
             }
             draft.localVariables.add(name);

@@ -14,6 +14,8 @@ import java.util.stream.Collectors;
  * The facts about a folder's configuration that tell a root module from a called one.
  *
  * @param backend whether it has a {@code backend} or {@code cloud} block
+ * @param partialBackend whether that block lacks a part of the state's address
+ * @param provider whether it has a {@code provider} block
  * @param empty whether it only declares variables, locals and engine settings
  * @param calls the folders of the repository that it calls as modules
  * @param variables all that it declares
@@ -22,6 +24,8 @@ import java.util.stream.Collectors;
  */
 record ModuleSummary(
         boolean backend,
+        boolean partialBackend,
+        boolean provider,
         boolean empty,
         Set<String> calls,
         Set<String> variables,
@@ -33,14 +37,15 @@ record ModuleSummary(
         List<Body> parsed =
                 files.stream().flatMap(file -> index.body(file).stream()).toList();
         Body body = Blocks.merged(parsed);
-        Set<String> calls = new ConstantSources(parsed.stream())
-                .resolve(body).blocks("module").stream()
-                        .flatMap(call -> Blocks.literal(call, "source").stream())
-                        .filter(source -> source.startsWith("./") || source.startsWith("../"))
-                        .flatMap(source -> RepoPaths.resolve(folder, source).stream())
-                        .collect(Collectors.toSet());
+        Set<String> calls = ConstantSources.withDefaults(parsed).resolve(body).blocks("module").stream()
+                .flatMap(call -> Blocks.literal(call, "source").stream())
+                .filter(source -> source.startsWith("./") || source.startsWith("../"))
+                .flatMap(source -> RepoPaths.resolve(folder, source).stream())
+                .collect(Collectors.toSet());
         return new ModuleSummary(
                 Blocks.backend(body).isPresent(),
+                Blocks.backend(body).filter(StateNeeds::isPartial).isPresent(),
+                !body.blocks("provider").isEmpty(),
                 parsed.size() == files.size()
                         && body.blocks().stream().allMatch(block -> DECLARATIONS.contains(block.type())),
                 calls,

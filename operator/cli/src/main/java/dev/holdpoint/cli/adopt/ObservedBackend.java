@@ -76,10 +76,10 @@ final class ObservedBackend {
     }
 
     static void applyTo(StackDraft draft) {
-        if (!draft.reasons.isEmpty()) {
+        if (!draft.reasons.isEmpty() || draft.backendType.isEmpty()) {
             return;
         }
-        draft.ownState.ifPresent(state -> draft.drop(NeedKind.STATE, state));
+        draft.dropImport();
         draft.ownState = Optional.empty();
         draft.localState = Optional.empty();
         new ObservedBackend(draft).apply();
@@ -124,9 +124,9 @@ final class ObservedBackend {
         if (!missing.isEmpty()) {
             draft.need(
                     NeedKind.STATE,
-                    "observe.config",
+                    "address",
                     "The repository has no plain value for " + String.join(", ", missing)
-                            + ". Add what your pipeline passes to `init`, without credentials, or every plan fails.");
+                            + ". Add what your pipeline passes to `init` to observe.config, without credentials, or every plan fails.");
         }
     }
 

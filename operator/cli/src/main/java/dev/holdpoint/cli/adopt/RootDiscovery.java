@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.adopt;
 
+import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.core.scan.RootFolders;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.terragrunt.TerragruntUnit;
@@ -26,7 +27,9 @@ final class RootDiscovery {
     private final Set<String> units = new TreeSet<>();
     private final Set<String> called = new HashSet<>();
     private final Set<String> unitSources = new HashSet<>();
+    /** The files that other folders link to, or that units read. */
     private final Set<String> linkedTo = new HashSet<>();
+
     private final Set<String> roots = new TreeSet<>();
     private final Map<String, String> skipped = new TreeMap<>();
 
@@ -81,7 +84,9 @@ final class RootDiscovery {
 
     private void noteSource(String unit) {
         try {
-            TerragruntUnit.read(index::list, unit).moduleFolder().ifPresent(unitSources::add);
+            TerragruntUnit read = TerragruntUnit.read(index::list, unit);
+            read.moduleFolder().ifPresent(unitSources::add);
+            linkedTo.addAll(read.files());
         } catch (UncheckedIOException e) {
             // The unit's stack reports the file.
         }
@@ -107,6 +112,8 @@ final class RootDiscovery {
                 skipped.put(folder, "only declares variables or settings");
             } else if (RootFolders.isInModulesFolder(folder)) {
                 skipped.put(folder, "in a modules folder, without a backend");
+            } else if (isPartOfAnother(folder, module)) {
+                skipped.put(folder, "inside another configuration, without a backend or a provider");
             } else {
                 (RootFolders.isExampleOrTest(folder) ? examples : roots).add(folder);
             }
@@ -117,6 +124,22 @@ final class RootDiscovery {
         } else {
             examples.forEach(folder -> skipped.put(folder, "an example or test"));
         }
+    }
+
+    /** Hidden files that CI copies into a module, or a module that its root calls by a URL or no longer. */
+    private boolean isPartOfAnother(String folder, ModuleSummary module) {
+        Optional<String> above = RepoPaths.upwards(folder).stream()
+                .skip(1)
+                .filter(modules::containsKey)
+                .findFirst();
+        if (module.backend() || module.provider() || above.isEmpty()) {
+            return false;
+        }
+        return RepoPaths.name(folder).startsWith(".")
+                || (modules.get(above.get()).backend()
+                        && !module.required().isEmpty()
+                        && index.paths().stream()
+                                .noneMatch(path -> path.contains(".tfvars") && RepoPath.isWithin(path, folder)));
     }
 
     /** Root modules and units, sorted. */

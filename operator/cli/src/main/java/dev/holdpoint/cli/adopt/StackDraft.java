@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -29,7 +30,7 @@ final class StackDraft {
     final Set<String> notes = new LinkedHashSet<>();
     /** The address of its state in the old backend; empty if it is unknown. */
     Optional<String> stateAddress = Optional.empty();
-    /** The type of its backend, with {@code cloud} for a {@code cloud} block. */
+    /** The type of its backend, with {@code cloud} for a {@code cloud} block; empty if its files cannot be read yet. */
     String backendType = "local";
 
     /** The backend's arguments. A nested one has a dot in its name, and a computed one has {@code $} in its value. */
@@ -55,7 +56,13 @@ final class StackDraft {
     /** The variables that get their value from a file outside Git. */
     final Set<String> localVariables = new TreeSet<>();
 
-    /** The values of those variables, if the user agreed. */
+    /** The variables that give a cloud's provider a static key. No value of theirs is taken. */
+    final Set<String> keyVariables = new TreeSet<>();
+
+    /** By data source, the addresses of the states that it reads in the caller's AWS account, with a mark for that. */
+    final Map<String, Set<String>> statesInAccount = new TreeMap<>();
+
+    /** The values of its local variables, if the user agreed. */
     final List<LocalValues.Value> localValues = new ArrayList<>();
 
     /** Where its state is today, for people; empty if it has neither a backend nor a local state. */
@@ -99,8 +106,9 @@ final class StackDraft {
         needs.add(new Need(kind, what, hint, advice));
     }
 
-    void drop(NeedKind kind, String what) {
-        needs.remove(new Need(kind, what, "", ""));
+    /** For a stack that reads its state in place. */
+    void dropImport() {
+        needs.removeIf(Need::isImport);
     }
 
     void refuse(String rule, String message) {

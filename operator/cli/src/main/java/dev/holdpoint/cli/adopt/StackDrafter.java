@@ -32,7 +32,6 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -47,19 +46,27 @@ final class StackDrafter {
     private final RootDiscovery found;
     private final AdoptOptions options;
     private final ToolVersions pins;
+    private final CiEvidence ci;
     private final EngineChoice engines;
     private final Map<String, String> stackByPath = new HashMap<>();
     private final Map<String, Integer> deploymentsByPath = new HashMap<>();
 
     /** @param all the deployments of the repository, by the names of their stacks */
-    StackDrafter(RepositoryIndex index, RootDiscovery found, AdoptOptions options, Map<String, Deployment> all) {
+    StackDrafter(
+            RepositoryIndex index,
+            RootDiscovery found,
+            AdoptOptions options,
+            Map<String, Deployment> all,
+            EarlierStacks earlier) {
+        this.ci = new CiEvidence(index);
         all.forEach((name, one) -> stackByPath.putIfAbsent(one.path, name));
         all.values().forEach(one -> deploymentsByPath.merge(one.path, 1, Integer::sum));
         this.index = index;
         this.found = found;
         this.options = options;
         this.pins = new ToolVersions(file -> index.text(file).flatMap(Parsed::ok));
-        this.engines = new EngineChoice(pins, options.engine().map(EngineChoice::parse), all.values(), found, index);
+        this.engines = new EngineChoice(
+                pins, options.engine().map(EngineChoice::parse), all.values(), found, index, ci, earlier);
     }
 
     StackDraft draft(String name, Deployment deployment) {
@@ -82,8 +89,10 @@ final class StackDrafter {
                     .map(path -> new UnitEnvironment(index, path).read(draft, options.unitEnvironment()));
             unit.ifPresent(
                     it -> UnitNeeds.prepare(draft, it, pins, path -> Optional.ofNullable(stackByPath.get(path))));
-            accepted(draft, StaticScan.inputs(index::list, draft.spec).tree())
-                    .ifPresent(tree -> describe(draft, tree, unit));
+            if (draft.complete) {
+                accepted(draft, StaticScan.inputs(index::list, draft.spec).tree())
+                        .ifPresent(tree -> describe(draft, tree, unit));
+            }
         } catch (UncheckedIOException e) {
             draft.refuse("adopt-unreadable", e.getMessage() + " cannot be read. Check its permissions.");
         }
@@ -155,6 +164,8 @@ final class StackDrafter {
         }
         draft.localState = LocalState.of(draft.deployment, local.root(), index.workingCopy());
         engines.choose(draft, local, hasTofuFiles);
+        ProviderKeys.take(draft, local);
+        VariableNeeds.takeFromCi(draft, local.root(), ci, index);
         options.localValues().take(draft, local.root(), index);
         boolean copied = VariableNeeds.copy(draft, local.root());
         Set<String> outside = ModuleNeeds.sources(local);
@@ -176,7 +187,7 @@ final class StackDrafter {
             EngineUpgrade.refusal(spec, tree)
                     .ifPresent(it -> draft.need(
                             NeedKind.TOOL,
-                            spec.engine.name.name().toLowerCase(Locale.ROOT),
+                            EngineChoice.VERSION_NEED,
                             it.saw() + " Pass --engine, or upgrade the module."));
         }
         VariableNeeds.report(
@@ -185,15 +196,17 @@ final class StackDrafter {
                 name -> modules.values().containsKey(name)
                         || unit.filter(it -> it.sets(name)).isPresent());
         unit.ifPresent(it -> UnitNeeds.report(draft, it));
+        unit.ifPresent(it -> UnitEnvironment.report(draft, it, modules.root()));
         CredentialNeeds.report(draft, modules);
         PortNeeds.report(draft, modules);
         ProgramNeeds.report(draft, modules);
+        GitHistoryNeeds.report(draft, modules, unit, tree);
         StateNeeds.workspace(draft, modules);
-        unit.flatMap(TerragruntUnit::backend)
+        unit.flatMap(it -> new UnitBackend(index, draft, it).find(options.observe()))
                 .ifPresentOrElse(
-                        backend -> StateNeeds.ofUnit(
-                                draft, backend, unit.orElseThrow().backendConfig()),
+                        backend -> StateNeeds.ofUnit(draft, backend.type(), backend.settings()),
                         () -> StateNeeds.backend(draft, modules, index));
+        AccountUpstreams.read(draft, modules);
         StateNeeds.remoteStates(draft, modules);
         Stream.concat(own.files().keySet().stream().map(RepoPath::text), copiedFiles(own, spec.path))
                 .map(file -> index.real(file).orElse(file))

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.GuardSpec;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.Stage;
+import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.adopt.AdoptReport.Need;
 import dev.holdpoint.cli.adopt.AdoptReport.Reason;
 import dev.holdpoint.core.approval.Parsed;
@@ -11,6 +12,7 @@ import dev.holdpoint.settings.CrdSchema;
 import dev.holdpoint.settings.TextEncoding;
 import dev.holdpoint.settings.YamlDocuments;
 import dev.holdpoint.settings.edit.SettingsYaml;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -18,7 +20,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Writes stacks into the output folder. A file that exists is never changed: people edit and sign them. */
 final class StackFiles {
@@ -39,11 +44,31 @@ final class StackFiles {
 
     /** The {@code path} of the stack that the folder already has under this name. */
     Optional<String> pathOf(String name) {
-        return existing(folder.resolve(name + ".yaml"))
+        return document(folder.resolve(name + ".yaml"))
+                .map(stack -> stack.path("spec").path("path").asText());
+    }
+
+    /** The stacks in the folder, by name. A file that is no valid stack is left to the commands that use it. */
+    Map<String, StackSpec> stacks() {
+        Map<String, StackSpec> all = new TreeMap<>();
+        for (File file : Objects.requireNonNullElse(
+                folder.toFile().listFiles((in, name) -> name.endsWith(".yaml")), new File[0])) {
+            document(file.toPath())
+                    .filter(it -> it.path("kind").asText().equals("InfrastructureStack")
+                            && it.at("/metadata/name").asText().matches("[a-z0-9-]{1,63}")
+                            && schema.problem(it.path("spec")).isEmpty())
+                    .ifPresent(it -> all.put(
+                            it.at("/metadata/name").asText(),
+                            Mappers.JSON.convertValue(it.path("spec"), StackSpec.class)));
+        }
+        return all;
+    }
+
+    private static Optional<JsonNode> document(Path file) {
+        return existing(file)
                 .flatMap(text -> YamlDocuments.read(text) instanceof Parsed.Ok<List<JsonNode>>(var objects)
                         ? objects.stream().findFirst()
-                        : Optional.empty())
-                .map(stack -> stack.path("spec").path("path").asText());
+                        : Optional.empty());
     }
 
     /** Writes NAME.yaml, or NAME.yaml.new if that exists with other content. Returns the file that has the draft. */

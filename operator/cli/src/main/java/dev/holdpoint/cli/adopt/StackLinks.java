@@ -34,7 +34,9 @@ final class StackLinks {
     /** Sets {@code upstreams} and {@code outputConsumers}. */
     static void connect(List<StackDraft> drafts) {
         StackLinks links = new StackLinks(drafts);
+        drafts.forEach(draft -> AccountUpstreams.resolve(draft, links.byAddress.keySet()));
         drafts.forEach(links::connect);
+        drafts.forEach(links::reportSharedState);
         Map<String, Set<String>> readers = new HashMap<>();
         for (StackDraft reader : drafts) {
             reader.upstreams()
@@ -66,6 +68,25 @@ final class StackLinks {
                     .filter(first -> !first.equals(reader)
                             && reader.upstreams().stream().noneMatch(one -> one.stack.equals(first.name)))
                     .forEach(first -> reader.addUpstream(first.name, null));
+        }
+    }
+
+    /** Each such stack would plan to destroy the resources of the others. {@code init} itself reports a local file. */
+    private void reportSharedState(StackDraft draft) {
+        List<String> others = draft.stateAddress.filter(address -> !address.startsWith("local ")).stream()
+                .flatMap(address -> byAddress.get(address).stream())
+                .filter(other -> !other.equals(draft))
+                .map(other -> other.name)
+                .toList();
+        if (!others.isEmpty()) {
+            String advice =
+                    "Each would plan to destroy the other's resources. Give each stack its own workspace or address, as your pipeline does, or remove all but one.";
+            draft.need(
+                    NeedKind.STATE,
+                    "of its own",
+                    "Its state " + draft.stateAddress.orElseThrow() + " is also that of " + String.join(", ", others)
+                            + ". " + advice,
+                    "These stacks have the same state as another. " + advice);
         }
     }
 

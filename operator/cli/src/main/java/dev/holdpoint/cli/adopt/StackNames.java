@@ -4,6 +4,7 @@ import dev.holdpoint.core.digest.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -32,6 +33,19 @@ final class StackNames {
      * @param taken the {@code path} of the stack that an earlier run wrote under a name; that stack keeps the name
      */
     static SortedMap<String, Deployment> of(
+            List<Deployment> all, String repository, Function<String, Optional<String>> taken) {
+        // Earlier releases repeated a word, as in app-prod-prod for prod/prod.tfvars.
+        distinct(all, repository, taken).forEach((name, one) -> {
+            if (!one.label.isEmpty()
+                    && !one.names.isEmpty()
+                    && !taken.apply(name).equals(Optional.of(one.path))) {
+                one.label = String.join("-", new LinkedHashSet<>(one.names));
+            }
+        });
+        return distinct(all, repository, taken);
+    }
+
+    private static SortedMap<String, Deployment> distinct(
             List<Deployment> all, String repository, Function<String, Optional<String>> taken) {
         Map<String, List<Deployment>> byName = new TreeMap<>();
         Map<String, Long> users = all.stream()

@@ -3,16 +3,22 @@ package dev.holdpoint.cli.adopt;
 import dev.holdpoint.cli.adopt.AdoptReport.Need;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.cli.host.LocalPaths;
+import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.scan.Constants;
 import dev.holdpoint.core.scan.LoadedModules;
 import dev.holdpoint.core.scan.RemoteStateAddress;
+import dev.holdpoint.core.scan.eval.UnitEvaluator;
 import dev.holdpoint.core.scan.eval.UnitValue;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Body;
+import dev.holdpoint.core.scan.hcl.Expr;
+import dev.holdpoint.core.scan.hcl.HclReading;
+import dev.holdpoint.review.scan.ConfigurationParser;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Works out a stack's workspace, where its state is today, and which other states it reads. */
 final class StateNeeds {
@@ -52,26 +58,26 @@ final class StateNeeds {
     /** Finds the address of the stack's own state. */
     static void backend(StackDraft draft, LoadedModules modules, RepositoryIndex index) {
         Optional<Block> backend = Blocks.backend(modules.root());
-        String type = backend.map(block -> block.type().equals("cloud") ? "cloud" : block.label(0))
-                .orElse("local");
+        String type = backend.map(StateNeeds::type).orElse("local");
         Constants.Scope values = modules.constants().apply(workspace(draft)).getFirst();
         Map<String, String> settings = new HashMap<>();
-        backend.ifPresent(block -> {
-            read(block.body(), "", values, settings);
-            block.body().blocks("workspaces").forEach(nested -> read(nested.body(), "workspaces.", values, settings));
-        });
+        backend.ifPresent(block -> settings.putAll(settings(block, values::of)));
         for (String argument : draft.deployment.backendConfig) {
             String[] pair = argument.split("=", 2);
             if (pair.length == 2) {
                 settings.put(pair[0], pair[1]);
             } else {
                 RepoPaths.resolve(draft.spec.path, argument)
-                        .flatMap(index::body)
-                        .ifPresent(file -> read(file, "", values, settings));
+                        .flatMap(file -> backendFile(draft, file, index))
+                        .ifPresent(file -> read(file, "", values::of, settings));
             }
         }
         draft.backendType = type;
         draft.backendSettings.putAll(settings);
+        if (type.equals("cloud") || type.equals("remote")) {
+            draft.notes.add(
+                    "Variables that HCP Terraform sets are not in the repository. Add each to the stack, or its default is used.");
+        }
         // HCP Terraform has no default workspace.
         boolean unnamed = (type.equals("cloud") || type.equals("remote"))
                 && !settings.containsKey("workspaces.name")
@@ -91,12 +97,45 @@ final class StateNeeds {
         }
     }
 
-    /** @param backend of the unit's {@code remote_state}: an address, or only a type */
-    static void ofUnit(StackDraft draft, String backend, UnitValue config) {
-        draft.backendType = backend.split(" ", 2)[0];
-        draft.backendSettings.putAll(RemoteStateAddress.settings(config));
-        draft.stateAddress = Optional.of(backend).filter(address -> address.contains(" "));
-        toImport(draft, backend);
+    private static Optional<Body> backendFile(StackDraft draft, String file, RepositoryIndex index) {
+        Optional<String> problem = index.text(file).flatMap(text -> switch (text) {
+            case Parsed.Bad<String>(var reason) -> Optional.of(reason);
+            case Parsed.Ok<String>(var ok) ->
+                ConfigurationParser.read(file, ok) instanceof HclReading.Bad(var at, var why)
+                        ? Optional.of("line " + at.line() + ": " + why)
+                        : Optional.empty();
+        });
+        problem.ifPresent(why -> draft.need(
+                NeedKind.STATE, file, "This backend file was not read (" + why + "). Correct it, and run this again."));
+        return index.body(file);
+    }
+
+    /** The type of a {@code backend} or {@code cloud} block. */
+    static String type(Block backend) {
+        return backend.type().equals("cloud") ? "cloud" : backend.label(0);
+    }
+
+    /** Its arguments, as {@link StackDraft#backendSettings} has them. */
+    static Map<String, String> settings(Block backend, Function<Expr, UnitValue> values) {
+        Map<String, String> settings = new HashMap<>();
+        read(backend.body(), "", values, settings);
+        backend.body().blocks("workspaces").forEach(nested -> read(nested.body(), "workspaces.", values, settings));
+        return settings;
+    }
+
+    /** Whether {@code init} needs more arguments to find the state. */
+    static boolean isPartial(Block backend) {
+        return !type(backend).matches("cloud|local")
+                && RemoteStateAddress.of(type(backend), settings(backend, UnitEvaluator::literal), "default")
+                        .isEmpty();
+    }
+
+    /** For a backend that a Terragrunt unit's own files configure. */
+    static void ofUnit(StackDraft draft, String type, Map<String, String> settings) {
+        draft.backendType = type;
+        draft.backendSettings.putAll(settings);
+        draft.stateAddress = type.equals("local") ? Optional.empty() : address(draft, type, settings, workspace(draft));
+        toImport(draft, draft.stateAddress.orElse(type));
     }
 
     private static void toImport(StackDraft draft, String backend) {
@@ -104,7 +143,7 @@ final class StateNeeds {
         String program = draft.spec.terragrunt == null ? "terraform" : "terragrunt";
         draft.need(
                 NeedKind.STATE,
-                backend,
+                backend.contains(" ") ? backend : backend + " (address unknown)",
                 "Import it, with the right workspace selected: " + program + " state pull | holdpoint state import "
                         + draft.name + " -",
                 Need.IMPORT);
@@ -154,12 +193,12 @@ final class StateNeeds {
         return Objects.requireNonNullElse(draft.spec.workspace, "default");
     }
 
-    private static void read(Body body, String prefix, Constants.Scope values, Map<String, String> into) {
+    private static void read(Body body, String prefix, Function<Expr, UnitValue> values, Map<String, String> into) {
         Map<String, UnitValue> arguments = new HashMap<>();
         body.attributes()
                 .forEach(it -> arguments.put(
                         prefix + it.name(),
-                        it.value().literal().map(UnitValue::of).orElseGet(() -> values.of(it.value()))));
+                        it.value().literal().map(UnitValue::of).orElseGet(() -> values.apply(it.value()))));
         into.putAll(RemoteStateAddress.settings(new UnitValue.Obj(arguments, false)));
     }
 

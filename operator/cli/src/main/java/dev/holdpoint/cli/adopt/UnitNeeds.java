@@ -1,7 +1,6 @@
 package dev.holdpoint.cli.adopt;
 
 import dev.holdpoint.api.EngineName;
-import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.core.scan.VersionRange;
 import dev.holdpoint.core.scan.terragrunt.TerragruntUnit;
 import dev.holdpoint.review.scan.ToolVersions;
@@ -53,11 +52,5 @@ final class UnitNeeds {
     static void report(StackDraft draft, TerragruntUnit unit) {
         draft.roles.addUnit(unit);
         unit.programs().forEach(program -> ProgramNeeds.report(draft, program));
-        unit.environment()
-                .forEach(
-                        name -> draft.need(
-                                NeedKind.CREDENTIAL,
-                                name,
-                                "The unit reads it with get_env. Add it to secrets.planEnv and secrets.applyEnv, or to terragrunt.env if it is no secret."));
     }
 }

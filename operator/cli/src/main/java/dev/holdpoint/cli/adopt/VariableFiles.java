@@ -34,6 +34,7 @@ final class VariableFiles {
 
     private final RepositoryIndex index;
     private final RootDiscovery found;
+    private final BackendFiles backends;
     /** The root modules, and the folders that contain one. */
     private final Set<String> aboveRoots = new HashSet<>();
 
@@ -45,7 +46,8 @@ final class VariableFiles {
 
     private final Map<String, Set<String>> assigned = new HashMap<>();
 
-    VariableFiles(RepositoryIndex index, RootDiscovery found) {
+    VariableFiles(RepositoryIndex index, RootDiscovery found, BackendFiles backends) {
+        this.backends = backends;
         this.index = index;
         this.found = found;
         found.roots().forEach(root -> aboveRoots.addAll(RepoPaths.upwards(root)));
@@ -68,7 +70,21 @@ final class VariableFiles {
     }
 
     private boolean isReal(String path) {
-        return !stem(path).isEmpty() && !SAMPLE.matcher(stem(path)).matches() && found.isOwn(RepoPaths.parent(path));
+        return !stem(path).isEmpty()
+                && !isSample(stem(path))
+                && !backends.has(path)
+                && found.isOwn(RepoPaths.parent(path));
+    }
+
+    static boolean isSample(String stem) {
+        return SAMPLE.matcher(stem).matches();
+    }
+
+    static boolean namesNoEnvironment(String folder) {
+        return folder.isEmpty()
+                || folder.equals("..")
+                || FOLDER.matcher(folder).matches()
+                || COMMON_FOLDER.matcher(folder).matches();
     }
 
     private Optional<String> moduleOf(String file) {
@@ -214,10 +230,7 @@ final class VariableFiles {
 
     private VariableFile seenFrom(String root, String file) {
         List<String> folders = RepoPaths.segments(RepoPaths.relative(root, RepoPaths.parent(file))).stream()
-                .filter(name -> !name.isEmpty()
-                        && !name.equals("..")
-                        && !FOLDER.matcher(name).matches()
-                        && !COMMON_FOLDER.matcher(name).matches())
+                .filter(name -> !namesNoEnvironment(name))
                 .toList();
         String name = isCommon(file) || stem(file).equals(RepoPaths.name(root)) ? "" : stem(file);
         return new VariableFile(file, folders, name, assigned(file));

@@ -6,8 +6,10 @@ import dev.holdpoint.api.StackVariable;
 import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Body;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -21,11 +23,31 @@ final class VariableNeeds {
     static boolean copy(StackDraft draft, Body root) {
         for (Block variable : root.blocks("variable")) {
             String value = draft.deployment.variables.get(variable.label(0));
-            if (value != null && !isSecret(variable, draft.deployment)) {
+            if (value != null
+                    && !draft.keyVariables.contains(variable.label(0))
+                    && !isSecret(variable, draft.deployment)) {
                 addPlain(draft, variable.label(0), value);
             }
         }
         return draft.spec.variables != null;
+    }
+
+    /** {@code TF_VAR_} overrides a default and a unit's input, which are then often placeholders. A variable file overrides it. */
+    static void takeFromCi(StackDraft draft, Body root, CiEvidence ci, RepositoryIndex index) {
+        List<String> names = root.blocks("variable").stream()
+                .map(it -> it.label(0))
+                .filter(ci::sets)
+                .toList();
+        if (names.isEmpty()) {
+            return;
+        }
+        Set<String> assigned = new HashSet<>(draft.deployment.variables.keySet());
+        Stream.concat(
+                        VariableFiles.loaded(draft.deployment, index).stream(),
+                        draft.unitFiles.stream().filter(it -> it.contains(".tfvars")))
+                .flatMap(file -> index.body(file).stream())
+                .forEach(body -> body.attributes().forEach(it -> assigned.add(it.name())));
+        names.stream().filter(name -> !assigned.contains(name)).forEach(draft.deployment.computedVariables::add);
     }
 
     /** @param given whether a variable has a value in the repository */
@@ -36,11 +58,18 @@ final class VariableNeeds {
             boolean secret = isSecret(variable, deployment);
             boolean fromCi =
                     deployment.computedVariables.contains(name) || (secret && deployment.variables.containsKey(name));
-            if (draft.localVariables.contains(name) || (given.test(name) && !fromCi)) {
+            if (draft.localVariables.contains(name)
+                    || draft.keyVariables.contains(name)
+                    || (given.test(name) && !fromCi)) {
                 continue;
             }
             if (secret) {
                 needSecret(draft, name);
+            } else if (fromCi) {
+                draft.need(
+                        NeedKind.VARIABLE,
+                        name,
+                        "Your CI sets it. Add that value to variables, or to secrets.variables if it is secret.");
             } else {
                 draft.need(
                         NeedKind.VARIABLE,
@@ -59,12 +88,8 @@ final class VariableNeeds {
 
     /** The stack's Secret has its name, and a key for each variable. */
     static void addSecret(StackDraft draft, String name) {
-        SecretValue reference = new SecretValue();
-        reference.name = name;
-        reference.secret = draft.name;
-        reference.key = name;
         StackSecrets secrets = Objects.requireNonNullElseGet(draft.spec.secrets, StackSecrets::new);
-        secrets.variables = with(secrets.variables, reference)
+        secrets.variables = with(secrets.variables, reference(draft, name))
                 .collect(Collectors.toMap(it -> it.name, it -> it, (first, again) -> first, TreeMap::new))
                 .values()
                 .stream()
@@ -74,6 +99,26 @@ final class VariableNeeds {
 
     static void needSecret(StackDraft draft, String name) {
         addSecret(draft, name);
+        needKey(draft, name);
+    }
+
+    /** The same for an environment variable of plans. */
+    static void needSecretEnvironment(StackDraft draft, String name) {
+        draft.spec.secrets = Objects.requireNonNullElseGet(draft.spec.secrets, StackSecrets::new);
+        draft.spec.secrets.planEnv =
+                with(draft.spec.secrets.planEnv, reference(draft, name)).toList();
+        needKey(draft, name);
+    }
+
+    private static SecretValue reference(StackDraft draft, String name) {
+        SecretValue reference = new SecretValue();
+        reference.name = name;
+        reference.secret = draft.name;
+        reference.key = name;
+        return reference;
+    }
+
+    private static void needKey(StackDraft draft, String name) {
         draft.need(
                 NeedKind.SECRET,
                 name,

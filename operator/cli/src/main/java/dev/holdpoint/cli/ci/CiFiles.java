@@ -23,6 +23,10 @@ public final class CiFiles {
             .asMatchPredicate();
     private static final Predicate<String> ATLANTIS =
             Pattern.compile("atlantis\\.ya?ml").asMatchPredicate();
+    private static final Predicate<String> SERVICE = Pattern.compile(
+                    "(digger|env0|scalr|spacelift)\\.ya?ml|\\.(terrateam|spacelift)/config\\.ya?ml")
+            .asMatchPredicate();
+    private static final Pattern JOBS = Pattern.compile("(?m)^(steps|stages|jobs|pipelines?|phases):");
     private static final CiRemedy BY_HAND = new CiRemedy(
             "Check by hand that these run neither Terraform nor for branches and tags below holdpoint/, apart from holdpoint/_pr/.",
             "");
@@ -36,6 +40,8 @@ public final class CiFiles {
                 .filter(path ->
                         Stream.of(WORKFLOW, ACTION, GITLAB_INCLUDE, ATLANTIS).anyMatch(kind -> kind.test(path))
                                 || PlainCiFile.of(path).isPresent()
+                                || SERVICE.test(path)
+                                || isOtherPipeline(path, index)
                                 || ((path.endsWith(".yml") || path.endsWith(".yaml")) && gitLab.contains(path)))
                 .flatMap(path -> switch (index.text(path)
                         .orElse(new Parsed.Bad<>("it links to no file of the repository"))) {
@@ -46,7 +52,20 @@ public final class CiFiles {
                 .toList();
     }
 
+    /** A pipeline of any system, under a name that the team chose. */
+    private static boolean isOtherPipeline(String path, RepositoryIndex index) {
+        return path.matches("(?s)(?!.*(node_modules|\\.github)/).*\\.ya?ml")
+                && index.text(path)
+                        .flatMap(Parsed::ok)
+                        .filter(JOBS.asPredicate())
+                        .isPresent();
+    }
+
     static List<CiFinding> check(String path, String text) {
+        if (SERVICE.test(path)) {
+            return List.of(
+                    new CiFinding(path, 0, "configures a service that plans pull requests", CiFinding.AT_CUTOVER));
+        }
         try {
             if (WORKFLOW.test(path)) {
                 return new ActionsWorkflow(YamlValue.parse(path, text)).findings();
@@ -68,7 +87,13 @@ public final class CiFiles {
         return PlainCiFile.of(path)
                 .map(kind -> kind.findings(path, text))
                 .orElseGet(() -> PlainCiFile.engine(
-                        path, text, ACTION.test(path) ? PlainCiFile.ANY_JOBS : PlainCiFile.GITLAB_JOBS))
+                        path,
+                        text,
+                        ACTION.test(path)
+                                        || (!GITLAB_INCLUDE.test(path)
+                                                && JOBS.matcher(text).find())
+                                ? PlainCiFile.ANY_JOBS
+                                : PlainCiFile.GITLAB_JOBS))
                 .toList();
     }
 

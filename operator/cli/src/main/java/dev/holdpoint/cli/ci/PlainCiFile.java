@@ -39,13 +39,17 @@ record PlainCiFile(Pattern paths, CiRemedy remedy) {
                     "In the job's branch source, add \"Filter by name (with regular expression)\":",
                     "(?!" + OwnRefs.ALL + ").*"),
             new PlainCiFile(
-                    "(.*/)?\\.?azure-pipelines[^/]*\\.ya?ml",
+                    "(?i)(.*/)?\\.?azure[-_.]?pipelines?([^/]*|/.+)\\.ya?ml",
                     "Add this, with a line for each namespace of agents:",
                     "trigger:\n  branches:\n    include: ['*']\n    exclude: ['" + AGENTS + "']"),
             new PlainCiFile(
                     "\\.buildkite/pipeline[^/]*\\.ya?ml",
                     "In the pipeline's settings, limit the branches, with a pattern for each namespace of agents:",
                     "!" + AGENTS + " !holdpoint-ledger !modules/holdpoint.downloads"),
+            new PlainCiFile(
+                    "bitbucket-pipelines\\.yml|\\.semaphore/[^/]+\\.ya?ml",
+                    "Skip the branches and tags that match:",
+                    OwnRefs.ALL),
             new PlainCiFile(
                     "(.*/)?(cloudbuild|buildspec)[^/]*\\.ya?ml",
                     "In the build's trigger, exclude the branches and tags that match:",

@@ -29,14 +29,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
@@ -97,10 +94,9 @@ record NewStacks(
             RepositoryIndex base = RepositoryIndex.of(checkout, status.ignored());
             Optional<ProposedCommit> proposed = Optional.ofNullable(context.options().commit)
                     .map(commit -> ProposedCommit.checkOut(temporary, checkout, repository, login, commit));
-            Set<Object> taken = new HashSet<>();
-            existing.forEach(stack -> taken.addAll(List.of(stack.getMetadata().getName(), identity(stack.getSpec()))));
-            BiPredicate<String, StackSpec> isNew = (name, spec) -> !taken.contains(name)
-                    && !taken.contains(identity(spec))
+            KnownStacks taken = new KnownStacks(existing);
+            BiPredicate<String, StackSpec> isNew = (name, spec) -> !taken.hasName(name)
+                    && !taken.has(spec)
                     && proposed.map(it -> it.folders().contains(spec.path)).orElse(true);
             LocalFiles local = new LocalFiles(context, repository);
             RepositoryIndex index = (proposed.isPresent()
@@ -130,7 +126,7 @@ record NewStacks(
             Template template,
             BiPredicate<String, StackSpec> isNew,
             LocalFiles local,
-            Set<Object> taken,
+            KnownStacks taken,
             List<InfrastructureStack> existing) {
         AdoptOptions adopt = new AdoptOptions(
                 template.repository(),
@@ -142,9 +138,14 @@ record NewStacks(
                 options.offline
                         ? Optional.empty()
                         : Optional.of(template.downloads().modules()),
-                local.values(taken::contains),
+                local.values(taken::hasName),
                 template.observe(),
-                options.unitEnvironment);
+                options.unitEnvironment,
+                existing.stream()
+                        .collect(Collectors.toMap(
+                                it -> it.getMetadata().getName(),
+                                InfrastructureStack::getSpec,
+                                (first, again) -> first)));
         return Adoption.preview(
                 index,
                 adopt,
@@ -160,10 +161,11 @@ record NewStacks(
                     spec.drafts.maxOpen = DraftsSpec.USUAL_MAX_OPEN;
                     spec.publishInventory = true;
                     // A root module that is added later usually has a backend with nothing in it.
-                    spec.existingState = state.filter(it -> taken.isEmpty() || it.startsWith("local "))
+                    spec.existingState = state.filter(it -> existing.isEmpty() || it.startsWith("local "))
                             .orElse(null);
                     template.downloads().applyTo(spec);
-                    if (!taken.contains(identity(spec))) {
+                    taken.noteState(spec, state);
+                    if (!taken.has(spec)) {
                         template.writeBack().applyTo(spec, s3);
                     }
                 },
@@ -216,11 +218,6 @@ record NewStacks(
                 local,
                 ci,
                 preview.staging());
-    }
-
-    /** Recognizes a stack that the user renamed. */
-    private static List<Object> identity(StackSpec spec) {
-        return Arrays.asList(spec.repository, Objects.requireNonNullElse(spec.path, ""), spec.workspace, spec.varFiles);
     }
 
     /** Types also cover later resources of the same kind. Unread modules may contain any type, so they are guarded by content. */

@@ -62,7 +62,7 @@ class AdoptLanguageTest {
     @Test
     void a_given_engine_that_lacks_a_feature_is_a_need() throws IOException {
         assertThat(sample("adopt-language/actions", "--engine=opentofu").needs("site"))
-                .contains("tool opentofu");
+                .contains("tool engine version");
     }
 
     @Test

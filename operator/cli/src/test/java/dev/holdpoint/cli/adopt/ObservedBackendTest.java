@@ -95,7 +95,7 @@ class ObservedBackendTest {
                 "backend \"http\" {\n  address = \"https://ada:hunter22@git.example/web\"\n  password = \"hunter22\"\n}");
 
         assertThat(draft.text()).doesNotContain("hunter22");
-        assertThat(needs(draft)).containsExactly("STATE_BACKEND_PASSWORD", "observe.config");
+        assertThat(needs(draft)).containsExactly("STATE_BACKEND_PASSWORD", "address");
     }
 
     @Test

@@ -67,8 +67,10 @@ public final class ConfigurationScan {
             // The root module of a Terragrunt unit is a copy, in which only literal sources are adjusted.
             boolean copied = folder.equals(policy.root())
                     && tree.files().keySet().stream().anyMatch(file -> UnitManifest.isStoredIn(file, folder));
-            List<ConfigurationFile> module =
-                    policy.capabilities().enabled() && !copied ? ConstantSources.resolve(written) : written;
+            List<ConfigurationFile> module = policy.capabilities().enabled() && !copied
+                    ? ConstantSources.resolve(
+                            written, RootVariables.in(folder, policy.root(), tree::files, policy.variables(), json))
+                    : written;
             sources.addAll(module);
             module.stream()
                     .flatMap(source -> source.body().blocks("module").stream())

@@ -14,11 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * Writes out the {@code source} and {@code version} of module calls that consist of literals and locals. Variables stay unknown: they
- * differ between the calls of one folder.
+ * Writes out the {@code source} and {@code version} of module calls that consist of literals, locals and {@link RootVariables}. The
+ * variables of other modules stay unknown: they differ between the calls of one folder.
  */
 public final class ConstantSources {
 
@@ -26,22 +25,35 @@ public final class ConstantSources {
     private static final String MARK = "evaluated";
 
     private final Map<String, List<Attribute>> locals;
+    private final Map<String, List<Block>> variables;
+    private final RootVariables given;
     private final Map<String, UnitValue> known = new HashMap<>();
     private final ConstantExpressions expressions = new ConstantExpressions();
 
     /** @param files all files of one module */
-    public ConstantSources(Stream<Body> files) {
-        this.locals = files.flatMap(file -> file.blocks("locals").stream())
+    private ConstantSources(List<Body> files, RootVariables given) {
+        this.given = given;
+        this.variables = files.stream()
+                .flatMap(file -> file.blocks("variable").stream())
+                .collect(Collectors.groupingBy(block -> block.label(0)));
+        this.locals = files.stream()
+                .flatMap(file -> file.blocks("locals").stream())
                 .flatMap(block -> block.body().attributes().stream())
                 .collect(Collectors.groupingBy(Attribute::name));
     }
 
+    /** For callers that only guess which folders a module calls. */
+    public static ConstantSources withDefaults(List<Body> files) {
+        return new ConstantSources(files, RootVariables.DEFAULTS);
+    }
+
     /** The files of one module. Terraform takes a source in the JSON form literally, so those files stay as they are. */
-    static List<ConfigurationFile> resolve(List<ConfigurationFile> files) {
+    static List<ConfigurationFile> resolve(List<ConfigurationFile> files, RootVariables given) {
         if (files.stream().noneMatch(file -> hasComputed(file.body()))) {
             return files;
         }
-        ConstantSources sources = new ConstantSources(files.stream().map(ConfigurationFile::body));
+        ConstantSources sources =
+                new ConstantSources(files.stream().map(ConfigurationFile::body).toList(), given);
         return files.stream()
                 .map(file -> file.path().text().endsWith(".json")
                         ? file
@@ -87,7 +99,18 @@ public final class ConstantSources {
                 Map.of(),
                 names -> names.size() > 1 && names.getFirst().equals("local")
                         ? PureExpressions.below(local(names.get(1)), names, 2)
-                        : UNKNOWN);
+                        : names.size() == 2 && names.getFirst().equals("var") ? variable(names.get(1)) : UNKNOWN);
+    }
+
+    private UnitValue variable(String name) {
+        List<Block> declared = variables.getOrDefault(name, List.of());
+        return declared.size() == 1
+                ? known.computeIfAbsent(
+                        "var." + name,
+                        any -> given.value(declared.getFirst())
+                                .map(UnitValue::of)
+                                .orElse(UNKNOWN))
+                : UNKNOWN;
     }
 
     /** A local that is declared twice, as in x.tf and x.tofu, depends on the engine. */

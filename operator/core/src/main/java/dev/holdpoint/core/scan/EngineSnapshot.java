@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -33,10 +34,12 @@ public final class EngineSnapshot {
     private final SensitiveLiterals.JsonForm json;
     private final SharedModules modules;
     private final boolean capabilities;
+    private final Function<String, RootVariables> variables;
     private final Map<String, Map<String, String>> calls = new HashMap<>();
 
     private EngineSnapshot(Tree tree, Loading how) {
         this.json = how.json();
+        this.variables = folder -> RootVariables.in(folder, how.root(), tree::files, how.variables(), json);
         this.modules = how.modules();
         this.capabilities = how.capabilities().enabled();
         List<String> endings = how.openTofu() ? OPENTOFU : TERRAFORM;
@@ -95,7 +98,7 @@ public final class EngineSnapshot {
     private Map<String, String> calls(String folder) {
         List<ConfigurationFile> files = parsed(folder, EngineSnapshot::mayCall);
         if (capabilities && files.stream().anyMatch(file -> ConstantSources.hasComputed(file.body()))) {
-            files = ConstantSources.resolve(parsed(folder, text -> true));
+            files = ConstantSources.resolve(parsed(folder, text -> true), variables.apply(folder));
         }
         Map<String, String> found = new TreeMap<>();
         files.stream()

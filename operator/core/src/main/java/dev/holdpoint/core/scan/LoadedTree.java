@@ -140,8 +140,10 @@ final class LoadedTree {
                 .map(name -> new RepoPath(module.folder().isEmpty() ? name : module.folder() + "/" + name))
                 .map(path -> new ConfigurationFile(path, body(path, false)))
                 .toList();
-        for (ConfigurationFile file :
-                how.capabilities().enabled() ? OverrideFiles.apply(ConstantSources.resolve(files)) : files) {
+        for (ConfigurationFile file : how.capabilities().enabled()
+                ? OverrideFiles.apply(ConstantSources.resolve(
+                        files, RootVariables.in(module.folder(), how.root(), tree::files, how.variables(), how.json())))
+                : files) {
             Body body = file.body();
             read.put(file.path(), body);
             attributes.addAll(body.attributes());

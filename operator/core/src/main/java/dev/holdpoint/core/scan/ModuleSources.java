@@ -55,6 +55,9 @@ final class ModuleSources implements ScanRule {
                             + " comes from outside the repository, and is not read offline.");
         } else if (folder.isEmpty() && !SharedModules.isLocal(literal.get())) {
             notes.refuse(RULE, place, unlisted(shared, literal.get()), LIST_IT);
+        } else if (folder.equals(Optional.of(all.policy().root())) && hasComputedCall(all, folder.get())) {
+            // That call could give the variables in its sources other values than those that the scan followed.
+            notes.refuse(RULE, place, "it calls the root module, which computes the source of a module.", REMEDY);
         } else if (folder.filter(all::isModule).isEmpty()) {
             notes.refuse(
                     RULE,
@@ -62,6 +65,13 @@ final class ModuleSources implements ScanRule {
                     "the repository has no module at " + Place.quoted(literal.get()) + ".",
                     "Correct the path, or add the module. If it is in a Git submodule, run `git submodule update --init`.");
         }
+    }
+
+    private static boolean hasComputedCall(Configuration all, String folder) {
+        return all.sources().stream()
+                .filter(file -> file.folder().equals(folder))
+                .flatMap(file -> file.body().blocks("module").stream())
+                .anyMatch(ConstantSources::wasComputed);
     }
 
     /** Whether a source names a registry or a server, and no path of this machine. */

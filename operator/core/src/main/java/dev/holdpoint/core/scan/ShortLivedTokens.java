@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -56,6 +57,13 @@ public final class ShortLivedTokens implements ScanRule {
                 }
             }
         }
+    }
+
+    /** The addresses of a module's data sources whose token it uses. */
+    public static List<String> usedIn(Body module) {
+        Set<String> used = new TreeSet<>();
+        collect(module, used);
+        return used.stream().map(name -> "data." + name).toList();
     }
 
     private static void warn(Block block, Place place, Notes notes) {

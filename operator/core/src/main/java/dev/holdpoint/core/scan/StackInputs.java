@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * A stack's inputs: its folder, and all modules and files that its configuration reaches inside the repository. Symbolic links become
@@ -271,10 +272,18 @@ public record StackInputs(Tree.Reading tree, InputPaths paths, InputPaths used) 
         }
 
         private void constantSources(String folder) {
-            ConstantSources.resolve(configuration.stream()
-                            .filter(file -> file.folder().equals(folder))
-                            .toList())
+            ConstantSources.resolve(
+                            configuration.stream()
+                                    .filter(file -> file.folder().equals(folder))
+                                    .toList(),
+                            RootVariables.in(folder, how.root(), this::usableFiles, how.variables(), how.json()))
                     .forEach(file -> PathReference.in(file).forEach(reference -> reach(file.path(), reference)));
+        }
+
+        private Map<RepoPath, byte[]> usableFiles() {
+            return byPath.values().stream()
+                    .filter(it -> isUsable(it.rawPath(), it))
+                    .collect(Collectors.toMap(it -> new RepoPath(it.rawPath()), TreeEntry::content));
         }
 
         private void likely(LikelyPaths.Likely path) {

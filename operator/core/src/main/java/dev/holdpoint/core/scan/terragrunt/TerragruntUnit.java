@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -114,7 +115,7 @@ public final class TerragruntUnit {
                                 && !SET_BY_RUNS.matcher(name).matches()));
     }
 
-    private static TerragruntUnit read(UnitReader reader) {
+    static TerragruntUnit read(UnitReader reader) {
         TerragruntUnit unit = new TerragruntUnit(reader);
         String path = UnitReader.child(reader.folder, FILE);
         reader.signed.keySet().stream()
@@ -329,6 +330,13 @@ public final class TerragruntUnit {
     /** The environment variables that {@code get_env} reads without a default. */
     public Set<String> environment() {
         return Collections.unmodifiableSet(reader.requiredEnvironment);
+    }
+
+    /** All variables that {@code get_env} reads by name, with or without a default. */
+    public SortedSet<String> environmentNames() {
+        return reader.environment.values().stream()
+                .filter(name -> !name.equals(UnitCalls.ANY))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Whether {@code get_env} reads this variable by its name. */

@@ -41,6 +41,11 @@ final class UnitCalls {
     }
 
     UnitValue call(Expr.Call call, List<UnitValue> arguments) {
+        if (reader.decoder.isPresent() && call.name().matches("(yaml|json)decode") && arguments.size() == 1) {
+            return arguments.getFirst() instanceof UnitValue.Str(String text)
+                    ? reader.decoder.get().decode(call.name(), text)
+                    : arguments.getFirst() == MISSING ? MISSING : UNKNOWN;
+        }
         if (UnitFunctions.isPure(call.name())) {
             return UnitFunctions.call(call.name(), arguments);
         }

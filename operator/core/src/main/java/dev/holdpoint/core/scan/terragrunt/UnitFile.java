@@ -318,6 +318,10 @@ final class UnitFile implements UnitEvaluator.Meaning {
         return role == Role.READ ? folder() : reader.folder;
     }
 
+    UnitValue valueOf(Expr expr) {
+        return evaluator.of(expr, Map.of());
+    }
+
     UnitValue argument(String name) {
         return arguments.getOrDefault(name, NULL);
     }

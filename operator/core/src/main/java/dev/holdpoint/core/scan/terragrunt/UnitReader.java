@@ -80,6 +80,9 @@ final class UnitReader {
 
     final Set<EditFinding> problems = new LinkedHashSet<>();
 
+    /** Present only for {@link UnitOutline}. */
+    Optional<UnitOutline.Decoder> decoder = Optional.empty();
+
     private final RepositoryFiles repository;
 
     UnitReader(RepositoryFiles repository, String folder, Map<String, String> signed, Predicate<String> isUnset) {

@@ -1,0 +1,89 @@
+package dev.holdpoint.cli.adopt;
+
+import dev.holdpoint.api.UnitVariable;
+import dev.holdpoint.core.approval.Parsed;
+import dev.holdpoint.core.scan.RemoteStateAddress;
+import dev.holdpoint.core.scan.eval.UnitEvaluator;
+import dev.holdpoint.core.scan.hcl.Block;
+import dev.holdpoint.core.scan.hcl.Body;
+import dev.holdpoint.core.scan.terragrunt.TerragruntUnit;
+import dev.holdpoint.core.scan.terragrunt.UnitOutline;
+import dev.holdpoint.review.scan.ConfigurationParser;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Finds the backend that a Terragrunt unit sets with {@code remote_state}, or in a file that only a run can generate. */
+record UnitBackend(RepositoryIndex index, StackDraft draft, TerragruntUnit unit) {
+    private static final Pattern BLOCK = Pattern.compile("(?m)^\\h*backend\\h+\"(\\w+)\"\\h*\\{");
+
+    /** @param settings as {@link StackDraft#backendSettings} has them */
+    record Backend(String type, Map<String, String> settings) {
+        boolean isKnown() {
+            return RemoteStateAddress.of(type, settings, "default")
+                    .filter(it -> !it.contains(RemoteStateAddress.UNKNOWN))
+                    .isPresent();
+        }
+    }
+
+    /** Empty if the scan sees all that there is. A stack cannot observe an address that waits for {@code --env}. */
+    Optional<Backend> find(boolean observe) {
+        Map<String, String> environment = new HashMap<>();
+        Objects.requireNonNullElse(draft.spec.terragrunt.env, List.<UnitVariable>of())
+                .forEach(it -> environment.put(it.name, it.value));
+        Optional<Backend> found = with(environment);
+        if (observe && found.filter(it -> !it.isKnown()).isPresent()) {
+            unit.environmentNames().stream()
+                    .filter(UnitEnvironment::canBeSet)
+                    .forEach(name -> environment.putIfAbsent(name, "any"));
+            draft.complete = with(environment).filter(Backend::isKnown).isEmpty();
+        }
+        return found;
+    }
+
+    private Optional<Backend> with(Map<String, String> environment) {
+        List<String> computed = unit.generated().stream()
+                .filter(it -> it.contents().isEmpty())
+                .map(TerragruntUnit.Generated::name)
+                .toList();
+        if (unit.backend().isEmpty() && computed.isEmpty()) {
+            return Optional.empty();
+        }
+        UnitOutline outline = UnitOutline.read(index::list, draft.spec.path, environment, DataFiles::decode);
+        if (unit.backend().isPresent()) {
+            // The scan's values include those from the defaults that the unit cannot be read without.
+            Map<String, String> settings = new HashMap<>(RemoteStateAddress.settings(outline.backendConfig()));
+            RemoteStateAddress.settings(unit.backendConfig())
+                    .forEach((name, value) -> settings.merge(
+                            name, value, (ours, scans) -> ours.equals(RemoteStateAddress.UNKNOWN) ? scans : ours));
+            return Optional.of(new Backend(unit.backend().get().split(" ", 2)[0], settings));
+        }
+        List<Optional<Body>> files = computed.stream()
+                .map(name ->
+                        ConfigurationParser.parse(name, outline.generated().getOrDefault(name, UnitOutline.GAP) + "\n"))
+                .toList();
+        return files.stream()
+                .flatMap(file -> file.flatMap(Blocks::backend).stream())
+                .findFirst()
+                .map(UnitBackend::of)
+                .or(() -> files.stream().allMatch(Optional::isPresent) ? Optional.empty() : inTemplates());
+    }
+
+    private static Backend of(Block block) {
+        Map<String, String> settings = StateNeeds.settings(block, UnitEvaluator::literal);
+        settings.replaceAll((name, value) -> value.contains(UnitOutline.GAP) ? RemoteStateAddress.UNKNOWN : value);
+        return new Backend(StateNeeds.type(block), settings);
+    }
+
+    /** Only the type, for a file that cannot be put together. */
+    private Optional<Backend> inTemplates() {
+        return unit.files().stream()
+                .flatMap(file -> index.text(file).flatMap(Parsed::ok).stream())
+                .flatMap(text -> BLOCK.matcher(text).results())
+                .findFirst()
+                .map(block -> new Backend(block.group(1), Map.of()));
+    }
+}
