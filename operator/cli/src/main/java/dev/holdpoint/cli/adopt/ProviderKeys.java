@@ -157,7 +157,8 @@ final class ProviderKeys {
     private static boolean isWhole(Expr expr, List<String> name) {
         return (expr instanceof Expr.Text text
                         && text.parts().size() == 1
-                        && text.parts().getFirst() instanceof Expr.Part.Hole(Expr inside)) ? isWhole(inside, name)
+                        && text.parts().getFirst() instanceof Expr.Part.Hole(Expr inside))
+                ? isWhole(inside, name)
                 : (expr instanceof Expr.Reference reference && reference.names().equals(name));
     }
 }

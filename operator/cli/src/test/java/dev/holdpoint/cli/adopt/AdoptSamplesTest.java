@@ -39,7 +39,7 @@ final class AdoptSamplesTest {
             parent-module            | live-prod          | credential aws
             provider-exec            | prod               | credential EKS access entries, credential aws, tool aws
             provider-fips-flag       | prod               | credential aws
-            remote-state-role        | prod               | credential aws, state s3 quillfeather-states/depot.tfstate
+            remote-state-role        | prod               | credential aws, credential role arn:aws:iam::123456789012:role/state-reader, state s3 quillfeather-states/depot.tfstate
             secret-from-environment  | dns                | secret edge_token
             symlinked-file           | live-prod          | credential aws
             terragrunt-unit          | live-prod-inbox    | credential AWS_REGION, credential aws
