@@ -185,20 +185,6 @@ abstract class AuthorsBranchContract extends OnTriggeredStack {
         assertThat(git("diff", "--name-only", reviewed, ForgeShop.BRANCH)).isEmpty();
     }
 
-    private void takeOver(InfrastructureChange first, InfrastructureChange second) {
-        follow(second);
-        shop.roles.control();
-        shop.roles.follow(first);
-        shop.roles.control();
-        shop.roles.syncPullRequest();
-        shop.roles.follow(second);
-        shop.roles.syncPullRequest();
-        shop.roles.follow(first);
-        settle();
-        shop.roles.control();
-        assertThat(shop.status().pullRequest.state).isEqualTo(PullRequestState.Detached);
-        follow(second);
-    }
 
     @Test
     void a_commit_with_a_new_capability_is_on_no_branch_until_a_person_allows_it() throws IOException {

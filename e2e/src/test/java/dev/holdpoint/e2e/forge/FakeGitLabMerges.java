@@ -20,10 +20,16 @@ final class FakeGitLabMerges {
         this.project = gitlab.project;
     }
 
-    /** {@code detailed_merge_status} names one obstacle. The fake assumes the worst: the pipeline hides all others. */
+    /**
+     * {@code detailed_merge_status} names one obstacle. DetailedMergeStatusService checks the pipeline last. The fake follows that for a
+     * request for changes, and otherwise assumes the worst: the pipeline hides all others.
+     */
     String status(FakeMergeRequest request) {
         if (!request.isOpen() || request.approvalsSyncing) {
             return request.isOpen() ? "approvals_syncing" : "not_open";
+        }
+        if (project.premium && !request.changesRequestedBy.isEmpty()) {
+            return "requested_changes";
         }
         String pipeline = gitlab.pipelines
                 .shownBy(request)
@@ -36,7 +42,7 @@ final class FakeGitLabMerges {
         return Stream.of(
                         Map.entry("draft_status", request.isDraft()),
                         Map.entry("discussions_not_resolved", isBlockedByThread(request)),
-                        Map.entry("requested_changes", project.premium && !request.changesRequestedBy.isEmpty()),
+                        
                         Map.entry("not_approved", approvalsLeft(request) > 0),
                         Map.entry("conflict", conflicts(request)),
                         Map.entry("need_rebase", !project.mergeMethod.equals("merge") && isBehind(request)))

@@ -34,7 +34,7 @@ final class FakeGitLabProject {
             Pattern.compile("(?i)\\b(?:close[sd]?|fix(?:es|ed)?|resolve[sd]?):? +#([0-9]+)");
 
     final BareRepository git;
-    final boolean premium;
+    boolean premium;
     final Map<Long, FakeMergeRequest> mergeRequests = new TreeMap<>();
     final Map<Account, Integer> members = new HashMap<>();
     final Map<String, String> labelColors = new HashMap<>();

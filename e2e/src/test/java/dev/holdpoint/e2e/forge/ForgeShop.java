@@ -157,9 +157,13 @@ final class ForgeShop implements AutoCloseable {
 
     /** The agent's next version of its change, with this content of its file. */
     InfrastructureChange revise(String content) {
+        return revise("less-memory", content);
+    }
+
+    InfrastructureChange revise(String name, String content) {
         InfrastructureChange next = new InfrastructureChange();
         next.getMetadata().setNamespace("agents");
-        next.getMetadata().setName("less-memory");
+        next.getMetadata().setName(name);
         next.setSpec(roles.change().getSpec());
         next.getSpec().supersedes = roles.change().getMetadata().getName();
         next.getSpec().source.files.getFirst().content = content;

@@ -33,7 +33,7 @@ class GitLabMergeTest extends MergeContract {
         assertThat(unmet())
                 .extracting(UnmetRule::text)
                 .containsExactly(
-                        "carl requested changes",
+                        "carl requested changes, which stands until they approve or somebody selects Remove or Bypass in the merge checks",
                         "a review thread is not resolved",
                         "the branch must be up to date with the base branch");
 

@@ -201,6 +201,12 @@ final class GitLabRepository implements HostedRepository {
         });
     }
 
+    /** Remove, by DestroyRequestedChangesService, writes no note. */
+    @Override
+    public void dismissRejection(String account, long number) {
+        act(number, request -> request.changesRequestedBy.remove(account(account)));
+    }
+
     @Override
     public long comment(String account, long number, String text) {
         act(number, request -> project.comment(request, account(account), text));

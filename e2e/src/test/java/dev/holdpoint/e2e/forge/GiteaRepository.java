@@ -172,6 +172,16 @@ final class GiteaRepository implements HostedRepository {
         gitea.user(account).send("DELETE", latestReview(account, number, "REQUEST_CHANGES"), null);
     }
 
+    @Override
+    public void blockOnRequestsForChanges() {
+        gitea.admin().send("PATCH", repo + "/branch_protections/main", Map.of("block_on_rejected_reviews", true));
+    }
+
+    @Override
+    public void dismissRejection(String account, long number) {
+        gitea.admin().post(latestReview(account, number, "REQUEST_CHANGES") + "/dismissals", Map.of("message", "Withdrawn."));
+    }
+
     private String latestReview(String account, long number, String state) {
         long id = id(account);
         return pull(number) + "/reviews/"

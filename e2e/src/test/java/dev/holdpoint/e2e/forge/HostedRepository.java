@@ -160,6 +160,14 @@ interface HostedRepository extends AutoCloseable {
     /** Removes the account's request for changes as far as the forge allows: it is deleted, dismissed or left. */
     void retractRejection(String account, long number);
 
+    /** After {@link #protect}: a request for changes blocks the merge. GitHub's rule and GitLab Premium always do that. */
+    default void blockOnRequestsForChanges() {}
+
+    /** Ends that block without an approval, with the button that the forge has for it. */
+    default void dismissRejection(String account, long number) {
+        retractRejection(account, number);
+    }
+
     /** Adds a comment and returns its id. */
     long comment(String account, long number, String text);
 

@@ -5,6 +5,7 @@ import static dev.holdpoint.ports.forge.Forge.UnmetRule.Kind.CHECK_FAILED;
 import static dev.holdpoint.ports.forge.Forge.UnmetRule.Kind.CHECK_MISSING;
 import static dev.holdpoint.ports.forge.Forge.UnmetRule.Kind.CHECK_PENDING;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -126,10 +127,11 @@ abstract class MergeContract extends OnForge {
         assertThat(pull().title()).endsWith("Less");
         assertThat(pull().body()).isEqualTo("Because.");
         assertThat(unmet())
+                .extracting(UnmetRule::kind, rule -> rule.text().split(",")[0], rule -> rule.reviewer().map(UnmetRule.Reviewer::account))
                 .containsExactlyInAnyOrder(
-                        new UnmetRule(CHANGES_REQUESTED, "carl requested changes"),
-                        new UnmetRule(CHANGES_REQUESTED, "dora requested changes"),
-                        new UnmetRule(UnmetRule.Kind.DRAFT, "the pull request is a draft"));
+                        tuple(CHANGES_REQUESTED, "carl requested changes", Optional.of(hosted.id("carl"))),
+                        tuple(CHANGES_REQUESTED, "dora requested changes", Optional.of(hosted.id("dora"))),
+                        tuple(UnmetRule.Kind.DRAFT, "the pull request is a draft", Optional.empty()));
 
         hosted.review("carl", number, ReviewAction.APPROVE);
         hosted.retractRejection("dora", number);

@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.forge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ForgeAccountSpec;
 import dev.holdpoint.api.InfrastructureChange;
@@ -103,6 +104,22 @@ abstract class OnTriggeredStack extends OnForge {
         shop.world.runs.sights.clear();
         shop.world.runs.pods.clear();
         shop.roles.follow(change);
+    }
+
+    /** The second change supersedes the first, and continues its pull request. */
+    void takeOver(InfrastructureChange first, InfrastructureChange second) {
+        follow(second);
+        shop.roles.control();
+        shop.roles.follow(first);
+        shop.roles.control();
+        shop.roles.syncPullRequest();
+        shop.roles.follow(second);
+        shop.roles.syncPullRequest();
+        shop.roles.follow(first);
+        settle();
+        shop.roles.control();
+        assertThat(shop.status().pullRequest.state).isEqualTo(PullRequestState.Detached);
+        follow(second);
     }
 
     /** Plans the current round, and waits until the forge shows the head that people approve. */

@@ -117,7 +117,7 @@ record BranchRulesHold(Forges forges, Changes changes, Clock clock) implements A
                     Kind.CHECK_MISSING, "the pull request's branch does not have this plan's commit yet"));
         }
         if (hasNoEdits(context, forge, pull)) {
-            return new BranchWait(Optional.of(pull.headCommit()), forge.unmetRules(pull))
+            return new BranchWait(Optional.of(pull.headCommit()), MergeRules.shown(context, forge, pull))
                     .only(rule -> WITHOUT_EDITS.contains(rule.kind()));
         }
         List<UnmetRule> unmet = MergeRules.unmet(context, forge, pull);

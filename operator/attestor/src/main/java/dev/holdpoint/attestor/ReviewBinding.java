@@ -1,5 +1,7 @@
 package dev.holdpoint.attestor;
 
+import dev.holdpoint.reconcile.round.EarlierRevisions;
+import dev.holdpoint.core.ledger.Rejections;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeAccount;
@@ -38,9 +40,14 @@ record ReviewBinding(ChangeContext context, Changes changes, Forge forge, Forge.
                                 .toList(),
                         plan)
                 .with(
-                        submitted.stream().anyMatch(review -> review.decision() == Decision.REJECT)
-                                ? unrejected()
-                                : Map.of());
+                        wasRejected(submitted) ? unrejected() : Map.of());
+    }
+
+    /** The forge need not list a rejection that blocks: its review may be deleted, or belong to another pull request. */
+    private boolean wasRejected(List<ForgeReview> submitted) {
+        return submitted.stream().anyMatch(review -> review.decision() == Decision.REJECT)
+                || context.change().getStatus().rejections != null
+                || new Rejections(context.history().proven()).any(EarlierRevisions.own(context.change()));
     }
 
     private Map<ForgeAccount, Instant> unrejected() {

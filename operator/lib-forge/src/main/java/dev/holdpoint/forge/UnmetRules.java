@@ -63,8 +63,12 @@ public final class UnmetRules {
                         + given);
     }
 
-    public static UnmetRule changesRequested(String login) {
-        return new UnmetRule(Kind.CHANGES_REQUESTED, name(login) + " requested changes");
+    /** @param end what ends the request besides an approval; follows "until" */
+    public static UnmetRule changesRequested(String login, Optional<UnmetRule.Reviewer> reviewer, String end) {
+        return new UnmetRule(
+                Kind.CHANGES_REQUESTED,
+                name(login) + " requested changes, which stands until they approve or " + end,
+                reviewer);
     }
 
     /** @param keyRemedy how the forge learns the operator's key */

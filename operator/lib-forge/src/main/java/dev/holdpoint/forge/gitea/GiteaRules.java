@@ -1,5 +1,6 @@
 package dev.holdpoint.forge.gitea;
 
+import dev.holdpoint.ports.forge.GiteaProfile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.holdpoint.forge.RequiredReviews;
@@ -43,7 +44,7 @@ record GiteaRules(RestClient api, String repo, GiteaConflicts conflicts) {
 
         List<UnmetRule> unmet = new ArrayList<>(checks(requiredChecks(branch), pull.headCommit()));
         unmet.addAll(approvals(branch.path("required_approvals").asLong(), rule, reviews));
-        unmet.addAll(rejections(reviews));
+        unmet.addAll(rejections(reviews, rule.path("block_on_rejected_reviews").asBoolean()));
         if (now.path("draft").asBoolean()) {
             unmet.add(UnmetRules.DRAFT);
         }
@@ -165,7 +166,7 @@ record GiteaRules(RestClient api, String repo, GiteaConflicts conflicts) {
     }
 
     /** A new request for a review clears {@code official}, so write access is then looked up among the possible assignees. */
-    private List<UnmetRule> rejections(List<JsonNode> reviews) {
+    private List<UnmetRule> rejections(List<JsonNode> reviews, boolean officialOnesBlock) {
         Map<Long, JsonNode> verdicts = new LinkedHashMap<>();
         reviews.stream()
                 .filter(review -> is(review, "APPROVED") || is(review, "REQUEST_CHANGES"))
@@ -181,7 +182,11 @@ record GiteaRules(RestClient api, String repo, GiteaConflicts conflicts) {
         }
         return verdicts.values().stream()
                 .map(review ->
-                        UnmetRules.changesRequested(review.at("/user/login").asText()))
+                        UnmetRules.changesRequested(review.at("/user/login").asText(),
+                        Optional.of(new UnmetRule.Reviewer(
+                                review.at("/user/id").asLong(),
+                                officialOnesBlock && review.path("official").asBoolean())),
+                        GiteaProfile.GITEA.dismissalAdvice()))
                 .toList();
     }
 

@@ -58,7 +58,7 @@ record GitHubMerge(GitHubApi api) {
         List<UnmetRule> unmet = mayBypass
                 ? new GitHubRules(api)
                         .unmet(pull).stream()
-                                .filter(rule -> rule.kind() != UnmetRule.Kind.UNKNOWN)
+                                .filter(rule -> rule.kind() != UnmetRule.Kind.UNKNOWN && !rule.isAdvisory())
                                 .toList()
                 : List.of();
         return unmet.isEmpty() ? Optional.empty() : Optional.of(new MergeResult.Refused(UnmetRules.join(unmet)));

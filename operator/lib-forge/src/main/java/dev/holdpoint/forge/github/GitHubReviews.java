@@ -59,11 +59,9 @@ final class GitHubReviews {
                 .toList();
     }
 
-    /** A dismissed review no longer shows its decision; the event of its dismissal does. Only an account's last review matters. */
+    /** A dismissed review no longer shows its decision; the event of its dismissal does. */
     private static Set<Long> dismissedRejections(GitHubApi api, long number, List<JsonNode> rows) {
-        Map<Long, String> last = new HashMap<>();
-        rows.forEach(row -> last.put(GitHubJson.user(row), text(row, "/state")));
-        return !last.containsValue(DISMISSED)
+        return rows.stream().noneMatch(row -> text(row, "/state").equals(DISMISSED))
                 ? Set.of()
                 : api.all(api.repo + "/issues/" + number + "/events").stream()
                         .filter(event ->

@@ -1,5 +1,8 @@
 package dev.holdpoint.forge.github;
 
+import dev.holdpoint.ports.forge.GitHubProfile;
+import java.util.Map;
+import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.forge.RequiredReviews;
 import dev.holdpoint.forge.UnmetRules;
@@ -27,14 +30,14 @@ record GitHubRules(GitHubApi api) {
         List<UnmetRule> checks = new GitHubChecks(api, pull.headCommit()).unmet(base);
         List<UnmetRule> unmet = new ArrayList<>(checks);
         JsonNode now = current.get();
-        if (base.hasClassic() || base.has("pull_request") || hasRejection(pull.number())) {
+        if (base.hasClassic() || base.has("pull_request") || !rejecters(pull.number()).isEmpty()) {
             unmet.addAll(api.waiting
                     .read(
                             pull.number(),
                             List.of(now.path("updated_at"), now.at("/head/sha"), base),
-                            facts -> waits(checks) || waits(reviews(base, facts)),
+                            facts -> waits(checks) || waits(reviews(base, facts, Map::of)),
                             () -> GitHubGraphQl.read(api, pull.number()))
-                    .map(facts -> reviews(base, facts))
+                    .map(facts -> reviews(base, facts, () -> rejecters(pull.number())))
                     .orElse(List.of(UnmetRules.UNREADABLE_REVIEWS)));
         }
         if (now.path("draft").asBoolean()) {
@@ -89,12 +92,15 @@ record GitHubRules(GitHubApi api) {
                 > 0;
     }
 
-    private boolean hasRejection(long number) {
+    /** By login, the ids of the accounts that have requested changes. */
+    private Map<String, Long> rejecters(long number) {
         return api.all(api.repo + "/pulls/" + number + "/reviews").stream()
-                .anyMatch(review -> review.path("state").asText().equals("CHANGES_REQUESTED"));
+                .filter(review -> review.path("state").asText().equals("CHANGES_REQUESTED"))
+                .collect(Collectors.toMap(
+                        review -> review.at("/user/login").asText(), GitHubJson::user, (one, same) -> one));
     }
 
-    private static List<UnmetRule> reviews(GitHubBranch base, GitHubGraphQl facts) {
+    private static List<UnmetRule> reviews(GitHubBranch base, GitHubGraphQl facts, Supplier<Map<String, Long>> rejecters) {
         List<UnmetRule> unmet = new ArrayList<>();
         long required = required(base, facts);
         long given = facts.writersWho("APPROVED").size();
@@ -112,7 +118,14 @@ record GitHubRules(GitHubApi api) {
                                     ? "the base branch requires an approving review by a code owner"
                                     : "the base branch requires another approving review, such as a code owner's or one of the latest push"));
         }
-        facts.writersWho("CHANGES_REQUESTED").forEach(login -> unmet.add(UnmetRules.changesRequested(login)));
+        // Only the rule "Require a pull request" makes a request for changes block the merge.
+        boolean blocks = base.has("pull_request") || facts.classic("requiredApprovingReviewCount").isNumber();
+        for (String login : facts.writersWho("CHANGES_REQUESTED")) {
+            unmet.add(UnmetRules.changesRequested(
+                    login,
+                    Optional.ofNullable(rejecters.get().get(login)).map(id -> new UnmetRule.Reviewer(id, blocks)),
+                    GitHubProfile.GITHUB.dismissalAdvice()));
+        }
         if (facts.hasOpenThread()
                 && (base.has("pull_request", "required_review_thread_resolution")
                         || facts.classic("requiresConversationResolution").asBoolean())) {

@@ -246,6 +246,26 @@ public final class GitLabForge implements Forge {
         }
     }
 
+    /** Only a new reviewer is notified. GitLab's own "Re-request a review" would also remove an approval, so a mention does it. */
+    @Override
+    public void requestReviewsAgain(long number, List<Long> accounts, Renewal renewal, String revision) {
+        requestReviews(number, accounts, renewal);
+        String marker = "<!-- holdpoint:review-again " + revision + " " + accounts + " -->\n";
+        if (comment(number, Optional.empty(), marker).isPresent()) {
+            return;
+        }
+        String mentions = accounts.stream()
+                .flatMap(account -> project.username(account).stream())
+                .map(name -> "@" + name)
+                .collect(Collectors.joining(", "));
+        if (!mentions.isEmpty()) {
+            writeComment(
+                    number,
+                    Optional.empty(),
+                    marker + "\n" + mentions + ": you rejected an earlier version of this change. Please review its new plan.");
+        }
+    }
+
     /** GitLab offers no Approve button to a person whose approval it still shows. */
     private void clearOutdatedApprovals(
             long number, GitLabReviews reviews, List<Long> accounts, Optional<Instant> renewBefore) {

@@ -86,6 +86,13 @@ final class GitLabProject {
         return bot(account).orElse(false);
     }
 
+    /** Empty for a deleted account. */
+    Optional<String> username(long account) {
+        return Optional.of(api.get("/users/" + account, 404))
+                .filter(RestClient.Response::ok)
+                .map(user -> JsonFields.text(user.body(), "/username"));
+    }
+
     /** Empty for a deleted account. Remembered, because GitLab allows 300 lookups in ten minutes. */
     private Optional<Boolean> bot(long account) {
         if (!bots.containsKey(account)) {

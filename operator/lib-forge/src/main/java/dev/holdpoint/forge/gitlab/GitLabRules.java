@@ -1,5 +1,6 @@
 package dev.holdpoint.forge.gitlab;
 
+import dev.holdpoint.ports.forge.GitLabProfile;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.forge.RequiredReviews;
 import dev.holdpoint.forge.UnmetRules;
@@ -32,6 +33,7 @@ record GitLabRules(GitLabProject project) {
     /** An approval's note is written in the background, and may be dated just after a later request for changes. */
     private static final Duration NOTE_DELAY = Duration.ofSeconds(5);
 
+    private static final String REQUESTED_CHANGES = "requested_changes";
     private static final int DEVELOPER = 30;
 
     List<UnmetRule> unmet(Forge.PullRequest pull) {
@@ -50,7 +52,8 @@ record GitLabRules(GitLabProject project) {
             unmet.addAll(pipeline(request, settings));
         }
         approvals(approvals).ifPresent(unmet::add);
-        unmet.addAll(rejections(pull.number(), approvals));
+        String status = request.path("detailed_merge_status").asText("mergeable");
+        unmet.addAll(rejections(pull.number(), approvals, status.equals(REQUESTED_CHANGES)));
         if (GitLabJson.flag(request, "/draft")) {
             unmet.add(UnmetRules.DRAFT);
         }
@@ -68,7 +71,6 @@ record GitLabRules(GitLabProject project) {
                 && request.path("diverged_commits_count").asInt() > 0) {
             unmet.add(UnmetRule.OUTDATED);
         }
-        String status = request.path("detailed_merge_status").asText("mergeable");
         if (!COVERED.contains(status)) {
             UnmetRule named = obstacle(status);
             if (named.kind() == UnmetRule.Kind.MERGE_REFUSED
@@ -125,7 +127,7 @@ record GitLabRules(GitLabProject project) {
             case "draft_status" -> UnmetRules.DRAFT;
             case "ci_must_pass" -> new UnmetRule(UnmetRule.Kind.CHECK_FAILED, "the pipeline must succeed");
             case "not_approved" -> new UnmetRule(UnmetRule.Kind.REVIEWS, "an approval rule is not met");
-            case "requested_changes" -> UnmetRules.changesRequested("a reviewer");
+            case REQUESTED_CHANGES -> UnmetRules.changesRequested("a reviewer", Optional.empty(), GitLabProfile.GITLAB.dismissalAdvice());
             default ->
                 new UnmetRule(
                         UnmetRule.Kind.MERGE_REFUSED,
@@ -192,8 +194,12 @@ record GitLabRules(GitLabProject project) {
                         : UnmetRules.reviews(required, required - left));
     }
 
-    /** A request for changes stands until its author approves, or is removed from the reviewers. */
-    private List<UnmetRule> rejections(long number, JsonNode approvals) {
+    /**
+     * A request for changes stands until its author approves, or is removed from the reviewers. Remove and Bypass leave no note.
+     *
+     * @param blocking whether GitLab refuses the merge for a request. It reports that before the pipeline, and only in paid tiers.
+     */
+    private List<UnmetRule> rejections(long number, JsonNode approvals, boolean blocking) {
         Map<Long, JsonNode> standing = new LinkedHashMap<>();
         for (JsonNode note : project.systemNotes(number)) {
             String body = JsonFields.text(note, "/body");
@@ -224,7 +230,9 @@ record GitLabRules(GitLabProject project) {
                                 .asInt()
                         >= DEVELOPER)
                 .map(note ->
-                        UnmetRules.changesRequested(note.at("/author/username").asText()))
+                        UnmetRules.changesRequested(note.at("/author/username").asText(),
+                        Optional.of(new UnmetRule.Reviewer(GitLabJson.author(note), blocking)),
+                        blocking ? GitLabProfile.GITLAB.dismissalAdvice() : "are removed from the reviewers"))
                 .toList();
     }
 

@@ -169,6 +169,15 @@ public interface Forge {
     void requestReviews(long number, List<Long> accounts, Renewal renewal);
 
     /**
+     * The same for people who rejected an earlier revision. They are notified although they are reviewers already.
+     *
+     * @param revision letters and digits that identify the new revision
+     */
+    default void requestReviewsAgain(long number, List<Long> accounts, Renewal renewal, String revision) {
+        requestReviews(number, accounts, renewal);
+    }
+
+    /**
      * The approvals of the current head that a request for reviews outdates.
      *
      * @param before older approvals are outdated
@@ -242,8 +251,13 @@ public interface Forge {
     /** One update of a pull request's branch. A commit that the forge does not tell is the empty string. */
     record Push(long account, String before, String after) {}
 
-    /** @param text a lower-case clause that names the cause; contains names from the forge, so escape it for display */
-    record UnmetRule(Kind kind, String text) {
+    /**
+     * A rule that a pull request does not meet.
+     *
+     * @param text a lower-case clause that names the cause; contains names from the forge, so escape it for display
+     * @param reviewer present for a request for changes whose author the forge names
+     */
+    record UnmetRule(Kind kind, String text, Optional<Reviewer> reviewer) {
         public static final UnmetRule OUTDATED =
                 new UnmetRule(Kind.OUTDATED, "the branch must be up to date with the base branch");
 
@@ -253,6 +267,22 @@ public interface Forge {
         public static final UnmetRule CHECKING =
                 new UnmetRule(Kind.UNKNOWN, "the forge is still checking whether the pull request can be merged");
         public static final UnmetRule OTHER_HEAD = new UnmetRule(Kind.UNKNOWN, "the pull request has a newer commit");
+
+        public UnmetRule(Kind kind, String text) {
+            this(kind, text, Optional.empty());
+        }
+
+        /**
+         * A person who requests changes.
+         *
+         * @param blocksMerge whether the forge shows that it refuses the merge for that request
+         */
+        public record Reviewer(long account, boolean blocksMerge) {}
+
+        /** Whether this is a request for changes that the forge itself does not enforce. */
+        public boolean isAdvisory() {
+            return reviewer.filter(it -> !it.blocksMerge()).isPresent();
+        }
 
         /** Whether the forge will know more in a moment. */
         public boolean isTransient() {

@@ -70,6 +70,9 @@ public interface ForgeProfile {
      */
     boolean updateMayVoidReviews();
 
+    /** How people end a request for changes that blocks the merge, without approving. Follows "until". */
+    String dismissalAdvice();
+
     /** Whether a branch requires its whole pipeline to succeed, instead of checks by name. */
     boolean requiresWholePipeline();
 

@@ -71,6 +71,11 @@ public enum GitHubProfile implements ForgeProfile {
     }
 
     @Override
+    public String dismissalAdvice() {
+        return "somebody dismisses that review";
+    }
+
+    @Override
     public boolean requiresWholePipeline() {
         return false;
     }

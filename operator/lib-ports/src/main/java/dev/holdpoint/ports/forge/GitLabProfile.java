@@ -68,6 +68,11 @@ public enum GitLabProfile implements ForgeProfile {
     }
 
     @Override
+    public String dismissalAdvice() {
+        return "somebody selects Remove or Bypass in the merge checks";
+    }
+
+    @Override
     public boolean requiresWholePipeline() {
         return true;
     }

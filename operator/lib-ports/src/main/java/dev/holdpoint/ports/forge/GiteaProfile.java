@@ -69,6 +69,11 @@ public enum GiteaProfile implements ForgeProfile {
     }
 
     @Override
+    public String dismissalAdvice() {
+        return "an administrator dismisses that review";
+    }
+
+    @Override
     public boolean requiresWholePipeline() {
         return false;
     }

@@ -1,5 +1,10 @@
 package dev.holdpoint.reconcile.pullrequest;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import dev.holdpoint.core.approval.ForgeReview;
+import dev.holdpoint.core.ledger.Rejections;
+import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.api.BranchRequirement;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeStatus;
@@ -29,7 +34,7 @@ public final class MergeRules {
 
     /** The rules that keep the head from being merged now, apart from Holdpoint's own status. */
     public static List<UnmetRule> unmet(ChangeContext context, Forge forge, Forge.PullRequest pull) {
-        Set<UnmetRule> unmet = new LinkedHashSet<>(forge.unmetRules(pull));
+        Set<UnmetRule> unmet = new LinkedHashSet<>(shown(context, forge, pull));
         if (declares(context, BranchRequirement.UpToDate) && !containsBase(context, forge, pull)) {
             unmet.add(UnmetRule.OUTDATED);
         }
@@ -55,6 +60,31 @@ public final class MergeRules {
                     commit -> context.repository().contains(commit, commit) && context.isSignedByOperator(commit))));
         }
         return List.copyOf(unmet);
+    }
+
+    /**
+     * The unmet rules that the forge shows. The ledger decides whether a request for changes that it has recorded blocks an apply, so
+     * such a request is unmet only while the forge refuses the merge for it. The approvers must then end it there.
+     */
+    public static List<UnmetRule> shown(ChangeContext context, Forge forge, Forge.PullRequest pull) {
+        List<UnmetRule> unmet = new ArrayList<>();
+        for (UnmetRule rule : forge.unmetRules(pull)) {
+            if (rule.reviewer().filter(it -> isRecorded(context, forge, pull, it.account())).isEmpty()) {
+                unmet.add(rule);
+            } else if (!rule.isAdvisory()) {
+                unmet.add(new UnmetRule(UnmetRule.Kind.REVIEWS, rule.text()));
+            }
+        }
+        return List.copyOf(unmet);
+    }
+
+    /** Whether the ledger has the account's latest request for changes. */
+    private static boolean isRecorded(ChangeContext context, Forge forge, Forge.PullRequest pull, long account) {
+        return forge.reviews(pull.number()).stream()
+                .filter(review -> review.account().id() == account && review.decision() == Decision.REJECT)
+                .max(Comparator.comparingLong(ForgeReview::id))
+                .flatMap(review -> new Rejections(context.history().proven()).entryOf(review))
+                .isPresent();
     }
 
     /** A rule that cannot be read must not discard those that were read, such as a red check. */

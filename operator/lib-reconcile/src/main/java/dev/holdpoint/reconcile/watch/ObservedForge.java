@@ -106,6 +106,12 @@ public final class ObservedForge implements Forge {
     }
 
     @Override
+    public void requestReviewsAgain(long number, List<Long> accounts, Renewal renewal, String revision) {
+        forget(number);
+        source.requestReviewsAgain(number, accounts, renewal, revision);
+    }
+
+    @Override
     public void setDraft(long number, boolean draft) {
         forget(number);
         source.setDraft(number, draft);

@@ -110,9 +110,14 @@ public final class PullRequestNotices {
                 + "). Review it there: approvals here do not count.\n";
     }
 
-    /** The reply to {@code unreject}, which the attestor carries out. */
-    public static String unrejected() {
-        return "Your earlier **Request changes** on this pull request is withdrawn as soon as it has a plan to approve. A signed rejection needs `holdpoint withdraw`.\n";
+    /**
+     * The reply to {@code unreject}, which the attestor carries out.
+     *
+     * @param dismissal how people end a request for changes on this forge
+     */
+    public static String unrejected(String dismissal) {
+        return "Your earlier **Request changes** on this pull request is withdrawn as soon as it has a plan to approve. A signed rejection needs `holdpoint withdraw`.\n\n"
+                + "If the forge blocks the merge for that review, the change also waits until " + dismissal + ".\n";
     }
 
     /** @param running the changes whose applies have not ended */
