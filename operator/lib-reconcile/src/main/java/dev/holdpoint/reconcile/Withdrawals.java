@@ -26,6 +26,11 @@ public final class Withdrawals {
         return onForge(change).equals(Optional.of(WithdrawalReason.Cause.MERGED_BY_TEAM));
     }
 
+    /** Whether the change retried an agent's change whose revision has since claimed the pull request. */
+    public static boolean isRevised(InfrastructureChange change) {
+        return onForge(change).equals(Optional.of(WithdrawalReason.Cause.REVISED));
+    }
+
     private static Optional<WithdrawalReason> onForge(InfrastructureChange change) {
         return Optional.ofNullable(change.getStatus())
                 .map(status -> status.pullRequest)

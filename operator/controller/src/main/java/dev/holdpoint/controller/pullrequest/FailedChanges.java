@@ -1,5 +1,6 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.api.ApprovalStatus;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
@@ -28,12 +29,18 @@ final class FailedChanges {
     static Optional<InfrastructureChange> of(Forge.PullRequest pull, Changes changes) {
         Optional<InfrastructureChange> first =
                 RefNames.changeOfBranch(pull.head()).flatMap(id -> changes.find(id.namespace(), id.name()));
+        LazyFact<Optional<InfrastructureChange>> described = new LazyFact<>(() -> Optional.of(DESCRIPTION.matcher(pull.body()))
+                        .filter(Matcher::lookingAt)
+                        .flatMap(marker -> changes.byUid(marker.group(1))));
+        // A revision writes the description, and pushes its edits, before the first change has let go.
         return first.filter(change -> Revisions.number(change).equals(Optional.of(pull.number()))
                         && ChangeGroup.phase(change) != Phase.Superseded
                         && change.getStatus().pullRequest.state != PullRequestState.Detached)
-                .or(() -> Optional.of(DESCRIPTION.matcher(pull.body()))
-                        .filter(Matcher::lookingAt)
-                        .flatMap(marker -> changes.byUid(marker.group(1))))
+                .filter(change -> !canContinue(change)
+                        || described.get()
+                                .filter(it -> change.getMetadata().getName().equals(it.getSpec().supersedes))
+                                .isEmpty())
+                .or(described::get)
                 .filter(change -> change.getStatus() != null && canContinue(change))
                 .filter(change -> change.getStatus().pullRequest != null
                         && Objects.equals(change.getStatus().pullRequest.number, pull.number()));

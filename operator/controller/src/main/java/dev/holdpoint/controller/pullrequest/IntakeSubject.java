@@ -64,7 +64,7 @@ record IntakeSubject(
     }
 
     Optional<IntakeSnapshot.Latest> latest() {
-        return last().map(last -> new IntakeSnapshot.Latest(
+        return last().filter(last -> failed.isEmpty() || Retries.isRetry(last)).map(last -> new IntakeSnapshot.Latest(
                 ChangeGroup.isMember(last),
                 ChangeOrigin.pullRequest(last).orElseThrow().commit().equals(source),
                 isBeingApplied(),

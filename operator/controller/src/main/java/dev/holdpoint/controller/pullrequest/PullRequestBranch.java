@@ -71,6 +71,12 @@ public record PullRequestBranch(ChangeContext context, String name, SshSigner op
         return context.refs().at(RefNames.HEADS + name);
     }
 
+    /** Whether somebody other than the operator has pushed edits. */
+    boolean hasOthersEdits() {
+        return head().filter(head -> !context.isSignedByOperator(context.pullRequestCommits().source(head)))
+                .isPresent();
+    }
+
     /**
      * Gives the branch these edits. Without edits it keeps the ones that it has, or starts with a placeholder.
      *

@@ -1,5 +1,6 @@
 package dev.holdpoint.controller.pullrequest;
 
+import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
@@ -83,14 +84,27 @@ final class PullRequestObserver {
         this.context = withMerge(loaded, found);
         this.pull = found.filter(this::keptItsNumber);
         this.linkedSource = source.filter(any -> !onSource && known.isPresent()).flatMap(it -> read(it.number()));
-        this.older = new LazyFact<>(() -> revisions.toContinue(change).filter(it -> !isRetried(it)));
+        this.older = new LazyFact<>(() -> revisions.toContinue(change).filter(it -> !staysWith(it)));
         this.inherited = new LazyFact<>(() -> older.get()
                 .flatMap(Revisions::number)
                 .flatMap(forge::get)
                 .filter(it -> it.state() == PullRequestState.Open));
         this.group = new LazyFact<>(() -> ChangeGroup.of(change, parts.changes()));
         this.commands = new LazyFact<>(() -> new CommentCommands.Given(
-                discussion(), CommentCommands.read(discussion()), List.of(change), List.of(context.stack())));
+                discussion(), readCommands(), List.of(change), List.of(context.stack())));
+    }
+
+    /** A command that a retry of an earlier revision has taken up has no reply, and must not get one now. */
+    private List<CommentCommand> readCommands() {
+        List<CommentCommand> all = CommentCommands.read(discussion());
+        long taken = all.isEmpty() || change.getSpec().supersedes == null
+                ? 0
+                : parts.sources()
+                        .last(context, number)
+                        .flatMap(ChangeOrigin::pullRequest)
+                        .flatMap(ChangeOrigin.PullRequest::command)
+                        .orElse(0L);
+        return all.stream().filter(command -> command.id() > taken).toList();
     }
 
     /** The forge can report a merge before the next poll of Git does. */
@@ -301,33 +315,55 @@ final class PullRequestObserver {
     }
 
     private Predecessor predecessor() {
-        if (older.get().filter(it -> !Revisions.handsOver(it)).isPresent()) {
+        Retries retries = retriesOfPredecessor();
+        if (!retries.standing().isEmpty()) {
+            return Predecessor.RETRIED;
+        }
+        if (!retries.changes().isEmpty() || older.get().filter(it -> !Revisions.handsOver(it)).isPresent()) {
             return Predecessor.ENDING;
         }
         return inherited.get().isPresent() ? Predecessor.ENDED : Predecessor.NONE;
     }
 
     private Revision revision() {
+        if (revisions.continuesElsewhere(change) && !staysWith(change)) {
+            return Revision.ELSEWHERE;
+        }
         return revisions
                 .heir(change)
-                .filter(any -> !isRetried(change))
+                .filter(heir -> Revisions.number(heir).isPresent() || !staysWith(change))
                 .map(heir -> Revisions.number(heir).isPresent()
                         ? Revision.TOOK_OVER
                         : PullRequestRole.isQueued(heir) ? Revision.QUEUED : Revision.STARTING)
                 .orElse(Revision.NONE);
     }
 
-    /** Whether a comment has planned the pull request again after a partial apply, so that no revision can have it. */
-    private boolean isRetried(InfrastructureChange which) {
-        return PlanScopes.isAppliedInPart(which)
-                && Revisions.number(which)
-                        .flatMap(it -> parts.sources().last(context, it))
-                        .isPresent();
+    Retries retriesOfPredecessor() {
+        return older.get().map(this::retries).orElse(Retries.NONE);
+    }
+
+    private Retries retries(InfrastructureChange of) {
+        return Revisions.number(of)
+                .filter(any -> Revisions.isUnfinished(of))
+                .map(it -> Retries.among(parts.sources().all(context, it)))
+                .orElse(Retries.NONE);
+    }
+
+    /** No revision takes or closes a pull request whose retry is being applied, or to which a person has pushed a fix. */
+    private boolean staysWith(InfrastructureChange which) {
+        return Revisions.isUnfinished(which)
+                && (retries(which).areApplied()
+                        || Optional.ofNullable(which.getStatus().pullRequest.branch)
+                                .filter(name -> new PullRequestBranch(context, name, parts.operator()).hasOthersEdits())
+                                .isPresent());
     }
 
     private boolean hasNewer() {
         if (source.isEmpty()) {
-            return parts.sources().last(context, number).isPresent();
+            return parts.sources()
+                    .last(context, number)
+                    .filter(last -> ParentChanges.isSplit(change) ? !Withdrawals.isRevised(last) : Retries.isRetry(last))
+                    .isPresent();
         }
         return parts.sources()
                 .last(context, source.get().number())

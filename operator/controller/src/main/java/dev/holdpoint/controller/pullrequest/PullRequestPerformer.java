@@ -103,6 +103,7 @@ final class PullRequestPerformer {
         return switch (action) {
             case OPEN -> open();
             case INHERIT -> done(this::inherit);
+            case END_RETRY -> done(() -> seen.retriesOfPredecessor().end(parts.writer()));
             case RECORD_NUMBER -> result(this::recordNumber);
             case PUSH_EDITS ->
                 pushed(pushEdits().map(it -> new Pushed(Reply.DONE, it)).orElse(new Pushed(Reply.MOVED, head)));

@@ -132,12 +132,12 @@ public final class PullRequestRole implements Role {
                 : groups.submit(change.getMetadata().getLabels().get(ChangeGroup.LABEL), change, true);
     }
 
-    /** A change has no pull request before its turn in the plan queue. */
+    /** A change has no pull request before its turn in the plan queue. A revision may have a retry to end. */
     private static boolean isEarly(InfrastructureChange change) {
         ChangeStatus status = change.getStatus();
         return status == null
                 || status.phase == null
-                || (status.phase == Phase.Pending && isQueued(change) && !PlanHeads.isOnSource(change));
+                || (status.phase == Phase.Pending && isQueued(change) && !PlanHeads.isOnSource(change) && change.getSpec().supersedes == null);
     }
 
     private static boolean isInBatch(InfrastructureChange change) {

@@ -1,5 +1,6 @@
 package dev.holdpoint.controller.pullrequest;
 
+import java.util.Set;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
@@ -15,7 +16,7 @@ import java.util.function.Function;
 public record Revisions(
         Function<InfrastructureChange, Optional<InfrastructureChange>> predecessor,
         Function<InfrastructureChange, Optional<InfrastructureChange>> successor) {
-    /** The open pull request of the change that this one supersedes, unless that change is being applied or has ended otherwise. */
+    /** The change that this one supersedes, if its pull request is open, unless it is being applied or has ended otherwise. */
     Optional<InfrastructureChange> toContinue(InfrastructureChange change) {
         return predecessor
                 .apply(change)
@@ -33,7 +34,24 @@ public record Revisions(
 
     /** Whether the change has ended in a way that lets its revision have the pull request. */
     static boolean handsOver(InfrastructureChange change) {
-        return ChangeGroup.phase(change) == Phase.Superseded || PlanScopes.isAppliedInPart(change);
+        return ChangeGroup.phase(change) == Phase.Superseded || isUnfinished(change);
+    }
+
+    /** Whether the change's apply failed or was partial, so that its pull request may be retried. */
+    static boolean isUnfinished(InfrastructureChange change) {
+        return PlanScopes.isAppliedInPart(change)
+                || (ChangeGroup.phase(change) == Phase.Failed && FailedChanges.canContinue(change));
+    }
+
+    /** Whether an unfinished change has a revision that got another pull request, and was not given up. */
+    boolean continuesElsewhere(InfrastructureChange change) {
+        return isUnfinished(change)
+                && successor
+                        .apply(change)
+                        .filter(newer -> !Set.of(Phase.Withdrawn, Phase.Expired).contains(ChangeGroup.phase(newer)))
+                        .flatMap(Revisions::number)
+                        .filter(other -> !number(change).equals(Optional.of(other)))
+                        .isPresent();
     }
 
     private static boolean hasOwnOpen(InfrastructureChange change) {

@@ -36,6 +36,11 @@ record ConclusionFlow(PullRequestSnapshot seen, Replies<PullRequestStep> steps, 
         return conclude();
     }
 
+    /** Closing also withdraws a retry. */
+    PullRequestStep revisedElsewhere() {
+        return leave("A revision of this change has a pull request of its own, so this one is closed.");
+    }
+
     PullRequestStep source(Source source) {
         if (seen.pull().state() == PullState.ABSENT) {
             return Release.AS_CLOSED;

@@ -55,10 +55,14 @@ public final class PullRequestFlow {
                     ? Release.of(seen.pull().state())
                     : opened();
         }
-        if (change.phase() == FlowPhase.PENDING || change.uninvited()) {
+        // A revision may be pending for long, and the version that it replaces must not be applied meanwhile.
+        if (change.uninvited()
+                || (change.phase() == FlowPhase.PENDING
+                        && seen.others().predecessor().get() != PullRequestSnapshot.Predecessor.RETRIED)) {
             return Wait.IDLE;
         }
         return switch (seen.others().predecessor().get()) {
+            case RETRIED -> steps.take(Action.END_RETRY).end(Wait.SOON);
             case ENDING -> Wait.SOON;
             case ENDED -> steps.take(Action.INHERIT).then(this::opened);
             case NONE ->
@@ -86,6 +90,7 @@ public final class PullRequestFlow {
             case STARTING -> Wait.SOON;
             case QUEUED -> finish.end(Wait.LATER);
             case TOOK_OVER -> finish.end(Release.AS_DETACHED);
+            case ELSEWHERE -> conclusion.revisedElsewhere();
         };
     }
 

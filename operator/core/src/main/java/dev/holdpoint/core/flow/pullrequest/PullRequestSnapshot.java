@@ -98,6 +98,8 @@ public record PullRequestSnapshot(
     /** The superseded change whose open pull request this one continues. */
     public enum Predecessor {
         NONE,
+        /** It has failed or was partial, and a comment has planned its pull request again. */
+        RETRIED,
         ENDING,
         ENDED
     }
@@ -107,6 +109,8 @@ public record PullRequestSnapshot(
         NONE,
         QUEUED,
         STARTING,
-        TOOK_OVER
+        TOOK_OVER,
+        /** It came during an apply that then failed or was partial, and so has a pull request of its own. */
+        ELSEWHERE
     }
 }

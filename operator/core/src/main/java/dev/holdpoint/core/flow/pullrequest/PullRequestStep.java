@@ -8,6 +8,8 @@ public sealed interface PullRequestStep {
         OPEN,
         /** Give the predecessor's pull request this change's title and description. */
         INHERIT,
+        /** Withdraw the changes that retry the predecessor on its pull request. */
+        END_RETRY,
         /** Write the pull request's number into the status. */
         RECORD_NUMBER,
         /** Give a branch of Holdpoint's own the change's edits. */

@@ -27,6 +27,7 @@ public sealed interface WithdrawalReason {
         NO_EDITS("the pull request no longer edits this stack"),
         PLANNED_AGAIN("the pull request is planned again"),
         PARENT_ENDED("the change that it was split from has ended"),
+        REVISED("a revision of the agent's change takes its place"),
         MERGED_BY_TEAM("the team merged the pull request");
 
         private final String text;
