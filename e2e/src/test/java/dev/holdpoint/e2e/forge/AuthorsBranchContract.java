@@ -185,7 +185,6 @@ abstract class AuthorsBranchContract extends OnTriggeredStack {
         assertThat(git("diff", "--name-only", reviewed, ForgeShop.BRANCH)).isEmpty();
     }
 
-
     @Test
     void a_commit_with_a_new_capability_is_on_no_branch_until_a_person_allows_it() throws IOException {
         install(settings -> {

@@ -28,15 +28,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Agents and a person edit shared files while others approve, reject and overrule, pods are lost and the roles restart. The roles, Git and
- * the engine are real. {@code -Dholdpoint.seeds=3,7} repeats those long days.
+ * Agents and a person edit shared files while others approve, reject, pause and edit outside Holdpoint, applies fail and the roles
+ * restart. The roles, Git and the engine are real. {@code -Dholdpoint.seeds=3,7} repeats those long days.
  */
 class BusyDayTest extends OnRandomDay {
+    /** Every long day also has pauses and failed applies. */
+    private static final List<Set<Event>> EVENTS = List.of(
+            Set.of(Event.HAND_FIXES),
+            Set.of(Event.EMERGENCIES),
+            Set.of(Event.SOAKS),
+            Set.of(Event.EMERGENCIES, Event.SOAKS));
+
     private final Set<DayRevision> probed = new HashSet<>();
 
     @Test
     void a_short_day_loses_no_edit_and_no_decision() throws Throwable {
-        day("the short day", MergeMode.Push, this::scriptedMorning);
+        day("the short day", MergeMode.Push, Set.of(), this::scriptedMorning);
     }
 
     static IntStream seeds() {
@@ -50,15 +57,20 @@ class BusyDayTest extends OnRandomDay {
     @MethodSource("seeds")
     @Execution(ExecutionMode.CONCURRENT)
     void a_long_day_loses_no_edit_and_no_decision(int seed) throws Throwable {
-        day("seed " + seed, seed % 2 == 0 ? MergeMode.Push : MergeMode.PullRequest, () -> randomMorning(seed));
+        day(
+                "seed " + seed,
+                seed % 2 == 0 ? MergeMode.Push : MergeMode.PullRequest,
+                EVENTS.get(seed / 2 % EVENTS.size()),
+                () -> randomMorning(seed));
     }
 
-    private void day(String name, MergeMode merge, Executable morning) throws Throwable {
+    private void day(String name, MergeMode merge, Set<Event> today, Executable morning) throws Throwable {
         try {
-            begin(merge);
+            begin(merge, today);
             morning.execute();
             evening();
             assertThatMergedPullRequestsAreComplete();
+            removeHandFix();
             assertThat(baseBranch()).as("the base branch").isEqualTo(oracle.files());
             assertThatFinalPlansAreEmpty();
             assertThat(verifyLedger()).contains("SOUND");
@@ -109,14 +121,29 @@ class BusyDayTest extends OnRandomDay {
     /** Everything that is open must reach its end. Each revision gets one approval against its rejections before those are taken back. */
     private void evening() throws Exception {
         story.add("evening");
-        for (int start = turn; !open().isEmpty() || !unsettled().isEmpty(); work()) {
-            assertThat(turn - start).as(this::leftOver).isLessThan(80);
+        for (String stack : List.copyOf(paused)) {
+            resume(stack);
+        }
+        for (int start = turn;
+                !open().isEmpty() || !unsettled().isEmpty() || !openOnForge().isEmpty();
+                work()) {
+            assertThat(turn - start)
+                    .as(() -> "open: " + openOnForge() + "; " + leftOver())
+                    .isLessThan(80);
+            awaitSoak(changes);
             for (DayPullRequest pull : pulls) {
-                if (isOpen(pull) && !recover(pull) && pull.isCounted() && isQuiet(pull)) {
+                if (isOpen(pull) && turn >= pull.restsUntil && !recover(pull) && pull.isCounted() && isQuiet(pull)) {
                     finish(pull);
                 }
             }
         }
+    }
+
+    /** Includes those of earlier revisions and of take-ins. */
+    private List<Long> openOnForge() {
+        return hosted.pullRequests().stream()
+                .filter(it -> hosted.page(it).state() == PullRequestState.Open)
+                .toList();
     }
 
     private void finish(DayPullRequest pull) throws IOException {

@@ -44,6 +44,16 @@ record DayEdit(String file, String resource, Optional<String> before, Optional<S
         return new DayEdit(file, resource, before, after.map(it -> it + " # again"));
     }
 
+    /** The resource's address in the state of a stack that uses the file. */
+    String address() {
+        return (file.equals(OnSeveralStacks.MODULE) ? "module.tags." : "") + "terraform_data." + resource;
+    }
+
+    /** The value that the edit gives the resource, without quotes and comment. */
+    Optional<String> input() {
+        return after.map(it -> it.split("\"", -1)[1]);
+    }
+
     boolean isAppended() {
         return before.isEmpty() && file.endsWith("/main.tf");
     }

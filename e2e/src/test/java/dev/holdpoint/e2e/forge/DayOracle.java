@@ -3,11 +3,14 @@ package dev.holdpoint.e2e.forge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Judges a busy day by what people said and wrote. It uses no class, status or digest of the product. */
@@ -31,7 +34,28 @@ final class DayOracle {
         }
     }
 
+    /** What people had said when an apply pod was released, and in which turn that was. */
+    record Release(int heard, int turn) {}
+
+    /** The turns that the roles need to notice what happens on another pull request. */
+    private static final int NOTICE = 3;
+
+    final DayOutsideEdits outside = new DayOutsideEdits();
+
     private final List<Word> words = new ArrayList<>();
+
+    /** The turn of each word. */
+    private final List<Integer> turns = new ArrayList<>();
+
+    /** By revision, the pull request's comments at each approval. */
+    private final Map<DayRevision, List<String>> approvedTexts = new HashMap<>();
+
+    /** The turn in which a revision's author made the next one. */
+    private final Map<DayRevision, Integer> replaced = new HashMap<>();
+
+    /** By stack and address, the values in the infrastructure. */
+    private final Map<String, Map<String, String>> infrastructure = new HashMap<>();
+
     private final Set<DayEdit> appliedEdits = new HashSet<>();
     private final Map<String, String> files;
 
@@ -40,8 +64,75 @@ final class DayOracle {
         this.files = new TreeMap<>(files);
     }
 
-    void hear(Word word) {
+    /** @param comments those that the pull request has now */
+    void hear(Word word, int turn, String comments) {
         words.add(word);
+        turns.add(turn);
+        if (word.decision() == Decision.APPROVE) {
+            approvedTexts
+                    .computeIfAbsent(word.revision(), any -> new ArrayList<>())
+                    .add(comments);
+        }
+    }
+
+    void replaced(DayRevision revision, int turn) {
+        replaced.put(revision, turn);
+    }
+
+    Release release(int turn) {
+        return new Release(words.size(), turn);
+    }
+
+    /** Notes a stack's values in the morning, or after an edit outside Holdpoint. */
+    void sees(String stack, Map<String, String> values) {
+        infrastructure.put(stack, values);
+    }
+
+    /** One stack's apply. */
+    record Apply(String plan, long pullRequest, DayRevision revision, String stack, Release release) {}
+
+    /** Checks what an apply did to the infrastructure, and returns the outside edits that it took back. */
+    List<DayOutsideEdits.Edit> check(Apply apply, Map<String, String> values) {
+        String name = apply.revision().name();
+        Map<String, String> before = infrastructure.put(apply.stack(), values);
+        Predicate<DayEdit> arrived = edit -> edit.isUsedBy(apply.stack())
+                && edit.input().equals(Optional.ofNullable(values.get(edit.address())))
+                && !edit.input().equals(Optional.ofNullable(before.get(edit.address())));
+        assertThat(rejectedElsewhere(apply, arrived))
+                .as("the rejections of other pull requests whose edits %s carried to %s", name, apply.stack())
+                .isEmpty();
+        assertThat(replaced.getOrDefault(apply.revision(), Integer.MAX_VALUE))
+                .as("the turn in which %s was replaced, which is long before its apply", name)
+                .isGreaterThan(apply.release().turn() - NOTICE - 1);
+        return outside.applied(
+                apply.plan(),
+                apply.revision(),
+                apply.stack(),
+                approvedTexts.getOrDefault(apply.revision(), List.of()),
+                values);
+    }
+
+    /** People can lift a rejection for the pull request that carries its edit, or for any revision that has the edit. */
+    private List<Word> rejectedElsewhere(Apply apply, Predicate<DayEdit> arrived) {
+        List<Word> said = words.subList(0, apply.release().heard());
+        List<Word> against = new ArrayList<>();
+        for (int i = 0; i < said.size(); i++) {
+            Word no = said.get(i);
+            List<Word> later = said.subList(i, said.size());
+            if (no.decision() == Decision.REJECT
+                    && no.pullRequest() != apply.pullRequest()
+                    && turns.get(i) <= apply.release().turn() - NOTICE
+                    && no.revision().edits().stream().anyMatch(arrived)
+                    && !isWithdrawn(no, later)
+                    && later.stream()
+                            .map(Word::revision)
+                            .filter(it -> it.equals(apply.revision())
+                                    || it.edits().stream().anyMatch(arrived))
+                            .noneMatch(it -> isLifted(no, later, it))) {
+                against.add(no);
+            }
+        }
+        return against;
     }
 
     private List<Word> wordsOn(long pullRequest) {

@@ -29,8 +29,14 @@ final class DayPullRequest {
     /** The last revision's newest change of each stack. */
     List<InfrastructureChange> parts = List.of();
 
-    /** Whether an apply pod of any revision has taken its lock. */
+    /** Whether an apply of any revision has taken its lock, and does not fail. */
     boolean claimed;
+
+    /** Whether it has the edit of an emergency. Nobody closes or revises it. */
+    boolean emergency;
+
+    /** Until this turn, people leave its rejection alone. */
+    int restsUntil;
 
     /** Whether somebody closed it unapplied. */
     boolean abandoned;
@@ -38,7 +44,7 @@ final class DayPullRequest {
     /** Whether the last revision's approval meets the conditions for being kept. */
     boolean keepsApproval;
 
-    /** Whether the roles were restarted or a shared edit was half applied, after which an approval may be needed again. */
+    /** Whether the roles were restarted or {@link #disturb} was called, after which an approval may be needed again. */
     boolean disturbed;
 
     /** The turn in which a person or the author last acted on it. */
@@ -46,6 +52,12 @@ final class DayPullRequest {
 
     DayPullRequest(Optional<String> agent) {
         this.agent = agent;
+    }
+
+    /** Something else changes what its plan does, so its approval need not be kept. */
+    void disturb() {
+        disturbed = true;
+        keepsApproval = false;
     }
 
     DayRevision last() {

@@ -42,7 +42,6 @@ final class FakeGitLabMerges {
         return Stream.of(
                         Map.entry("draft_status", request.isDraft()),
                         Map.entry("discussions_not_resolved", isBlockedByThread(request)),
-                        
                         Map.entry("not_approved", approvalsLeft(request) > 0),
                         Map.entry("conflict", conflicts(request)),
                         Map.entry("need_rebase", !project.mergeMethod.equals("merge") && isBehind(request)))

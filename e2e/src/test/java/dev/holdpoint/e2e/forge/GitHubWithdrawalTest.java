@@ -1,9 +1,10 @@
 package dev.holdpoint.e2e.forge;
 
-import dev.holdpoint.api.Phase;
-import org.junit.jupiter.api.Test;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdpoint.api.Phase;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
 
 /** Withdrawals on the fake GitHub. */
 class GitHubWithdrawalTest extends WithdrawalContract {

@@ -1,8 +1,9 @@
 package dev.holdpoint.e2e.forge;
 
-import org.junit.jupiter.api.Test;
-import java.io.IOException;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
 
 /** Withdrawals on the fake GitLab. */
 class GitLabWithdrawalTest extends WithdrawalContract {
@@ -39,6 +40,8 @@ class GitLabWithdrawalTest extends WithdrawalContract {
     }
 
     private long mentions() {
-        return hosted.comments(shop.number()).stream().filter(it -> it.contains("@carl")).count();
+        return hosted.comments(shop.number()).stream()
+                .filter(it -> it.contains("@carl"))
+                .count();
     }
 }

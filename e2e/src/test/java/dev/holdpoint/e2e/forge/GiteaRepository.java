@@ -179,7 +179,10 @@ final class GiteaRepository implements HostedRepository {
 
     @Override
     public void dismissRejection(String account, long number) {
-        gitea.admin().post(latestReview(account, number, "REQUEST_CHANGES") + "/dismissals", Map.of("message", "Withdrawn."));
+        gitea.admin()
+                .post(
+                        latestReview(account, number, "REQUEST_CHANGES") + "/dismissals",
+                        Map.of("message", "Withdrawn."));
     }
 
     private String latestReview(String account, long number, String state) {

@@ -5,7 +5,6 @@ import static dev.holdpoint.ports.forge.Forge.UnmetRule.Kind.CHECK_FAILED;
 import static dev.holdpoint.ports.forge.Forge.UnmetRule.Kind.CHECK_MISSING;
 import static dev.holdpoint.ports.forge.Forge.UnmetRule.Kind.CHECK_PENDING;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -127,7 +126,10 @@ abstract class MergeContract extends OnForge {
         assertThat(pull().title()).endsWith("Less");
         assertThat(pull().body()).isEqualTo("Because.");
         assertThat(unmet())
-                .extracting(UnmetRule::kind, rule -> rule.text().split(",")[0], rule -> rule.reviewer().map(UnmetRule.Reviewer::account))
+                .extracting(
+                        UnmetRule::kind,
+                        rule -> rule.text().split(",")[0],
+                        rule -> rule.reviewer().map(UnmetRule.Reviewer::account))
                 .containsExactlyInAnyOrder(
                         tuple(CHANGES_REQUESTED, "carl requested changes", Optional.of(hosted.id("carl"))),
                         tuple(CHANGES_REQUESTED, "dora requested changes", Optional.of(hosted.id("dora"))),

@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.forge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
@@ -16,6 +17,8 @@ import dev.holdpoint.e2e.forge.DayOracle.Word;
 import dev.holdpoint.e2e.forge.HostedRepository.ReviewAction;
 import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.ports.run.RunRequest;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -30,21 +33,29 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /** The reviewers of a busy day, and the turns in which the roles work. Each apply is checked against the {@link DayOracle}. */
 abstract class OnBusyDay extends OnDayAuthors {
-    DayOracle oracle;
 
     /** What people do while a pull request is {@code Applying}. */
     ThrowingConsumer<DayPullRequest> whileApplying = pull -> {};
 
+    /** The same during an apply that fails. */
+    ThrowingConsumer<DayPullRequest> whileFailing = pull -> {};
+
     /** All changes, as of the last turn. */
-    private List<InfrastructureChange> changes = List.of();
+    List<InfrastructureChange> changes = List.of();
 
     /** By change and round, the people who objected when its pod was released. */
     private final Map<String, List<String>> objectors = new HashMap<>();
+
+    private final Map<String, DayOracle.Release> releases = new HashMap<>();
+
+    /** The Jobs whose engine fails. */
+    final Set<String> doomed = new HashSet<>();
 
     private final Set<String> applied = new HashSet<>();
     private final List<Throwable> failuresInPods = new ArrayList<>();
@@ -54,7 +65,7 @@ abstract class OnBusyDay extends OnDayAuthors {
     void createResources() {}
 
     /** Outside production a removal needs one approval too, so every plan has the oracle's quorum. */
-    void begin(MergeMode merge) throws Exception {
+    void begin(MergeMode merge, Consumer<HasMetadata> more) throws Exception {
         createResources(settings -> {
             if (settings instanceof InfrastructureStack stack) {
                 stack.getSpec().triggers = List.of(StackTrigger.PullRequest);
@@ -62,11 +73,33 @@ abstract class OnBusyDay extends OnDayAuthors {
             } else if (settings instanceof ChangeRepository repository) {
                 repository.getSpec().forge.merge = merge;
             }
+            more.accept(settings);
         });
         dora = cloneAs("dora");
         oracle = new DayOracle(baseBranch());
+        STACKS.forEach(stack -> oracle.sees(stack, infrastructure(stack)));
         stacks.onClaim = this::claimed;
+        stacks.onPlan = run -> oracle.outside.planned(run.change().uid + " " + run.round());
+        stacks.failing = run -> doomed.contains(PendingRuns.job(run));
         stacks.informerLag = Duration.ofSeconds(2);
+    }
+
+    /** By address, the values of a stack's resources. A {@code terraform_data} exists only in its state. */
+    Map<String, String> infrastructure(String stack) {
+        return inputs(stacks.state(stack));
+    }
+
+    static Map<String, String> inputs(String state) {
+        Map<String, String> values = new HashMap<>();
+        for (JsonNode resource :
+                new KubernetesSerialization().unmarshal(state, JsonNode.class).path("resources")) {
+            values.put(
+                    (resource.has("module") ? resource.path("module").asText() + "." : "")
+                            + resource.path("type").asText() + "."
+                            + resource.path("name").asText(),
+                    resource.at("/instances/0/attributes/input/value").asText());
+        }
+        return values;
     }
 
     /** Tags and clicks share the forge's clock, so that their times are in the order in which people acted. */
@@ -138,7 +171,7 @@ abstract class OnBusyDay extends OnDayAuthors {
 
     private void say(DayPullRequest pull, Word word) {
         noteReleases();
-        oracle.hear(word);
+        oracle.hear(word, turn, String.join("\n\n", hosted.comments(word.pullRequest())));
         pull.keepsApproval = !oracle.wasRejected(word.pullRequest()) && (pull.keepsApproval || !pull.disturbed);
         tell(
                 pull,
@@ -156,7 +189,9 @@ abstract class OnBusyDay extends OnDayAuthors {
             InfrastructureChange change = changeOf(run);
             if (!objectors.containsKey(round(change))
                     && change.getStatus().approval != null
+                    && revisionOf(change).isPresent()
                     && stacks.isReleased(change)) {
+                releases.put(round(change), oracle.release(turn));
                 objectors.put(
                         round(change),
                         oracle.objectors(
@@ -189,11 +224,22 @@ abstract class OnBusyDay extends OnDayAuthors {
     private void claimed(RunRequest run) {
         try {
             noteReleases();
-            DayRevision revision = revisionOf(changeOf(run)).orElseThrow();
-            DayPullRequest pull = pullOf(revision);
-            boolean first = !pull.claimed;
+            Optional<DayRevision> revision = revisionOf(changeOf(run));
+            if (revision.isEmpty()) {
+                return;
+            }
+            DayPullRequest pull = pullOf(revision.get());
+            boolean first = !pull.claimed && revision.get().equals(pull.last());
+            if (stacks.failing.test(run)) {
+                tell(pull, "the apply of " + run.stack() + " fails");
+                pulls.forEach(DayPullRequest::disturb);
+                if (first) {
+                    whileFailing.accept(pull);
+                }
+                return;
+            }
             pull.claimed = true;
-            if (first && revision.equals(pull.last())) {
+            if (first) {
                 whileApplying.accept(pull);
             }
         } catch (Throwable e) {
@@ -231,13 +277,8 @@ abstract class OnBusyDay extends OnDayAuthors {
                 revisionOf(change).ifPresent(revision -> checkApply(change, revision));
             }
         }
-        if (pulls.stream()
-                .anyMatch(it -> it.claimed
-                        && it.last().edits().stream()
-                                .anyMatch(edit -> edit.file().equals(MODULE))
-                        && it.has(Phase.Failed))) {
-            pulls.forEach(it -> it.disturbed = true);
-            pulls.forEach(it -> it.keepsApproval = false);
+        if (!oracle.outside.standing().isEmpty() || open().stream().anyMatch(OnBusyDay::isHalfApplied)) {
+            pulls.forEach(DayPullRequest::disturb);
         }
         for (DayPullRequest pull : pulls) {
             pull.keepsApproval &= !pull.has(Phase.Failed);
@@ -245,6 +286,14 @@ abstract class OnBusyDay extends OnDayAuthors {
                     .as(() -> pull + " asks for an approval that it has; " + leftOver())
                     .isFalse();
         }
+    }
+
+    /** Whether a shared edit has reached some stacks, and another one has failed or needs a new plan. */
+    static boolean isHalfApplied(DayPullRequest pull) {
+        return pull.claimed
+                && pull.last().edits().stream().anyMatch(edit -> edit.file().equals(MODULE))
+                && pull.any(
+                        it -> it.phase != Phase.Approved && it.phase != Phase.Applying && it.phase != Phase.Applied);
     }
 
     private void look(DayPullRequest pull) {
@@ -275,6 +324,15 @@ abstract class OnBusyDay extends OnDayAuthors {
                 .as("whether anybody approved %s", revision.name())
                 .isTrue();
         oracle.applied(revision, stack);
+        oracle.check(
+                        new DayOracle.Apply(
+                                round(change),
+                                number(change).orElseThrow(),
+                                revision,
+                                stack,
+                                releases.get(round(change))),
+                        infrastructure(stack))
+                .forEach(edit -> story.add(turn + ": it takes back " + edit.address()));
     }
 
     /** Whether the roles have had the time to poll for the last thing that people did. */

@@ -67,6 +67,11 @@ abstract class OnBusyStacks extends OnSeveralStacks {
                 .collect(Collectors.joining());
         DayProposal first = proposal(AGENTS.getFirst(), 0, "0", MODULE, file("app"), file("dns"), file("network"));
         open(first, git("rev-parse", "main"), text -> text + resources, null);
+        applyFirst(first);
+    }
+
+    /** Applies the change that creates the resources. */
+    void applyFirst(DayProposal first) throws Exception {
         awaitCounted(first);
         click("carl", first, HostedRepository.ReviewAction.APPROVE);
         awaitMerged(first);

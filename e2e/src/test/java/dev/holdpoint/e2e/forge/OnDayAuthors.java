@@ -25,6 +25,7 @@ abstract class OnDayAuthors extends OnBusyStacks {
     int turn;
 
     WorkingCopy dora;
+    DayOracle oracle;
 
     /** By an agent's title, and by each commit that Dora pushed or that Holdpoint put on top. */
     private final Map<String, DayRevision> revisions = new HashMap<>();
@@ -129,10 +130,7 @@ abstract class OnDayAuthors extends OnBusyStacks {
                 "",
                 edits.stream().map(DayEdit::file).distinct().toArray(String[]::new));
         DayRevision revision = new DayRevision(proposal.name, fork, List.copyOf(edits));
-        // A retry has made an ordinary pull request of the agent's, so the revision does not take it over.
-        if (pull.agent.isPresent() && !pull.claimed && pull.parts.stream().anyMatch(OnDayAuthors::isRetry)) {
-            hosted.closePullRequest("carl", pull.number());
-        }
+        older.ifPresent(it -> oracle.replaced(it, turn));
         pull.revisions.add(revision);
         pull.parts = List.of();
         pull.keepsApproval = false;
@@ -157,10 +155,6 @@ abstract class OnDayAuthors extends OnBusyStacks {
                     older.map(pull.numbers::get).orElseGet(() -> hosted.open("dora", pull.branch(), "By Dora", "")));
         }
         tell(pull, why + " " + edits);
-    }
-
-    private static boolean isRetry(InfrastructureChange change) {
-        return change.getSpec().source.pullRequest != null && change.getSpec().source.pullRequest.parent == null;
     }
 
     private FileEditSpec inline(String fork, String path) {

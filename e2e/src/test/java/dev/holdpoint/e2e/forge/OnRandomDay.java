@@ -11,6 +11,7 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.e2e.forge.DayOracle.Decision;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /** Chooses by a seed what people do on a busy day. */
-abstract class OnRandomDay extends OnBusyDay {
+abstract class OnRandomDay extends OnEventfulDay {
     private static final int TURNS = 22;
     private static final int MAX_OPEN = 3;
     private static final int MAX_OPENED = 4;
@@ -37,6 +38,12 @@ abstract class OnRandomDay extends OnBusyDay {
     private final Set<String> answered = new HashSet<>();
     private Random random = new Random(0);
 
+    /** The turns of the morning in which everybody waited for a take-in. */
+    private int spent;
+
+    /** The emergencies for which an approver has ended the wait. */
+    private final Set<DayPullRequest> resumed = new HashSet<>();
+
     /** Something that people can do to an open pull request. */
     private record Move(int weight, Predicate<DayPullRequest> possible, ThrowingConsumer<DayPullRequest> action) {}
 
@@ -44,16 +51,22 @@ abstract class OnRandomDay extends OnBusyDay {
         // The first numbers of neighbouring seeds are nearly equal.
         random = new Random(new Random(seed).nextLong());
         Map<String, Integer> starts = new HashMap<>();
-        stacks.playing = run -> run.kind() != RunKind.APPLY
-                || turn >= starts.computeIfAbsent(PendingRuns.job(run), any -> turn + random.nextInt(3));
+        stacks.playing = run ->
+                run.kind() != RunKind.APPLY || turn >= starts.computeIfAbsent(PendingRuns.job(run), job -> start(run));
         whileApplying = this::interfere;
-        while (turn < TURNS) {
+        whileFailing = pull -> {
+            if (!pull.emergency && random.nextInt(3) == 0) {
+                amend(pull, "extended during the failing apply", addFile(firstStack(pull)));
+            }
+        };
+        while (turn < TURNS + spent) {
+            happen();
             List<DayPullRequest> open = open();
             if (open.size() < MAX_OPEN && pulls.size() < MAX_OPENED) {
                 openAny();
             }
             for (DayPullRequest pull : open) {
-                if (!recover(pull) && random.nextInt(3) > 0) {
+                if (turn >= pull.restsUntil && !recover(pull) && !leadToSoak(pull) && random.nextInt(3) > 0) {
                     move(pull);
                 }
             }
@@ -66,10 +79,95 @@ abstract class OnRandomDay extends OnBusyDay {
         }
         stacks.playing = run -> true;
         whileApplying = pull -> {
-            if (random.nextInt(4) == 0) {
+            if (!pull.emergency && random.nextInt(4) == 0) {
                 takeBack(pull);
             }
         };
+    }
+
+    /** Chooses the turn in which an apply pod starts, and whether its engine fails. */
+    private int start(RunRequest run) {
+        if (!run.change().name.startsWith("take-in") && random.nextInt(5) == 0) {
+            doomed.add(PendingRuns.job(run));
+        }
+        return turn + random.nextInt(3);
+    }
+
+    /** The events that are not about one pull request. */
+    private void happen() throws Exception {
+        awaitSoak(changes);
+        if (events.contains(Event.HAND_FIXES) && (turn == 0 || random.nextInt(8) == 0)) {
+            fixByHand();
+        }
+        if (events.contains(Event.EMERGENCIES)) {
+            onCall();
+        }
+        if (paused.isEmpty() && random.nextInt(12) == 0) {
+            pause(anyStack());
+        } else if (!paused.isEmpty() && random.nextInt(4) == 0) {
+            resume(paused.iterator().next());
+        }
+    }
+
+    private void onCall() throws Exception {
+        String stack = busiestStack();
+        List<DayPullRequest> earlier = pulls.stream().filter(it -> it.emergency).toList();
+        // With a soak, the first emergency often meets a shared edit that staging has and production lacks.
+        boolean due = earlier.isEmpty()
+                ? !events.contains(Event.SOAKS) || (!pulls.isEmpty() && pulls.getFirst().claimed) || turn > TURNS / 2
+                : earlier.size() == 1 && random.nextInt(5) == 0;
+        int start = turn;
+        if (due) {
+            while (!open().stream().allMatch(this::isQuiet) && turn < start + 2) {
+                work();
+            }
+            if (isIdle(stack)) {
+                emergency(
+                        stack,
+                        random.nextInt(3) == 0 ? addFile(stack) : set(file(stack), random.nextInt(RESOURCES - 1)));
+                earlier = List.of();
+                spent += turn - start;
+                // Others have changes too, and people often get to the emergency's pull request later.
+                pulls.getLast().restsUntil = turn + random.nextInt(16);
+            }
+        }
+        for (DayPullRequest pull : earlier) {
+            if (isOpen(pull)
+                    && !paused.contains(stack)
+                    && waitsForTakeIn()
+                    && random.nextInt(2) == 0
+                    && resumed.add(pull)) {
+                resume(stack);
+            }
+        }
+    }
+
+    private boolean waitsForTakeIn() {
+        return changes.stream()
+                .anyMatch(it -> it.getStatus().waiting != null
+                        && it.getStatus().waiting.reason.equals("TakeIn"));
+    }
+
+    /** On a day with soaks, the first pull request is mostly approved, and then rejected for production. Returns whether people acted. */
+    private boolean leadToSoak(DayPullRequest pull) throws IOException {
+        if (!events.contains(Event.SOAKS)
+                || pull != pulls.getFirst()
+                || !pull.asksForApproval()
+                || !pull.isCounted()
+                || !isQuiet(pull)
+                || random.nextInt(5) == 0) {
+            return false;
+        }
+        if (!pull.claimed) {
+            decide(any(APPROVERS), pull, APPROVE);
+        } else if (!oracle.wasRejected(pull.number())) {
+            reject(pull);
+            pull.restsUntil = turn + 14;
+            open(random.nextBoolean() ? agent() : Optional.empty(), addFile(PRODUCTION));
+        } else {
+            return false;
+        }
+        return true;
     }
 
     <T> T any(List<T> all) {
@@ -82,7 +180,14 @@ abstract class OnRandomDay extends OnBusyDay {
 
     /** Most edits meet in one stack. */
     private String anyStack() {
-        return random.nextInt(4) == 0 ? "dns" : "app";
+        return random.nextInt(4) == 0 ? any(STACKS) : busiestStack();
+    }
+
+    private String busiestStack() {
+        if (events.contains(Event.SOAKS)) {
+            return PRODUCTION;
+        }
+        return events.contains(Event.HAND_FIXES) ? WITH_DATABASE : "app";
     }
 
     private static String firstStack(DayPullRequest pull) {
@@ -96,9 +201,9 @@ abstract class OnRandomDay extends OnBusyDay {
 
     private void openAny() throws IOException {
         Optional<String> author = random.nextBoolean() ? agent() : Optional.empty();
-        switch (random.nextInt(16)) {
+        switch (events.contains(Event.SOAKS) && pulls.isEmpty() ? 0 : random.nextInt(16)) {
             case 0 -> open(author, set(MODULE, random.nextInt(RESOURCES)));
-            case 1 -> open(author, anyEdit(anyStack()), set(file("network"), 0));
+            case 1 -> open(author, anyEdit("app"), set(file("network"), 0));
             default -> open(author, anyEdit(anyStack()));
         }
     }
@@ -106,7 +211,8 @@ abstract class OnRandomDay extends OnBusyDay {
     private void move(DayPullRequest pull) throws Throwable {
         Predicate<DayPullRequest> counted = DayPullRequest::isCounted;
         Predicate<DayPullRequest> blocked = counted.and(it -> it.has(Phase.Rejected));
-        Predicate<DayPullRequest> unapplied = it -> it.hasNumber() && !it.claimed && !it.has(Phase.Approved);
+        Predicate<DayPullRequest> unapplied =
+                it -> it.hasNumber() && !it.claimed && !it.emergency && !it.has(Phase.Approved);
         Predicate<DayPullRequest> unopposed =
                 it -> it.hasNumber() && oracle.objectors(it.number(), it.last()).isEmpty();
         List<Move> moves = Stream.of(
@@ -125,6 +231,7 @@ abstract class OnRandomDay extends OnBusyDay {
                                         .and(counted),
                                 this::revise),
                         new Move(1, counted.and(unapplied).and(it -> turn > TURNS / 2), this::close),
+                        new Move(1, it -> !it.requests.isEmpty(), this::dismissRequests),
                         new Move(3, counted.negate(), it -> {}))
                 .filter(it -> it.possible().test(pull))
                 .flatMap(it -> Collections.nCopies(it.weight(), it).stream())
@@ -224,7 +331,7 @@ abstract class OnRandomDay extends OnBusyDay {
 
     /** Happens while the pull request is applied. The roles notice it at once, or together with the outcome. */
     private void interfere(DayPullRequest pull) throws IOException {
-        switch (random.nextInt(8)) {
+        switch (pull.emergency ? 1 + random.nextInt(2) * 6 : random.nextInt(8)) {
             case 0 -> amend(pull, "extended during the apply", addFile(firstStack(pull)));
             case 1 -> click(anyReviewer(pull), pull, REJECT);
             case 2 -> sign(any(SIGNERS), pull, pull.last(), pull.parts, REJECT);
@@ -255,9 +362,18 @@ abstract class OnRandomDay extends OnBusyDay {
         if (pull.any(it -> it.phase == Phase.Applied && it.outcome.merged == null)) {
             return false;
         }
+        // The plan of an agent's change would destroy what an emergency has added, until that edit is merged.
+        if (pull.has(Phase.Refused)
+                && pull.agent.isPresent()
+                && !oracle.outside.standing().isEmpty()
+                && events.contains(Event.EMERGENCIES)) {
+            return false;
+        }
         boolean held = pull.any(it -> it.waiting != null && it.waiting.reason.equals("BranchRules"));
         if (pull.has(Phase.Refused) || (held && pull.agent.isEmpty() && conflictsOnForge(pull))) {
-            assertThat(pull.agent.isPresent() && pull.last().edits().stream().allMatch(DayEdit::isAppended))
+            assertThat(!events.contains(Event.EMERGENCIES)
+                            && pull.agent.isPresent()
+                            && pull.last().edits().stream().allMatch(DayEdit::isAppended))
                     .as("whether %s was refused although it only appends blocks: %s", pull, unsettled())
                     .isFalse();
             rebase(
@@ -266,13 +382,14 @@ abstract class OnRandomDay extends OnBusyDay {
                     "rebased after a refusal or conflict");
             return true;
         }
-        if (held && !pull.requests.isEmpty()) {
-            dismissRequests(pull);
-            return true;
-        }
+
         if (pull.has(Phase.Failed) && !pull.any(it -> it.phase == Phase.Approved || it.phase == Phase.Applying)) {
-            tell(pull, "ada comments /holdpoint plan");
-            hosted.comment("ada", pull.number(), "/holdpoint plan");
+            if (pull.agent.isPresent() && !pull.claimed && random.nextInt(3) == 0) {
+                rebase(pull, pull.last().edits(), "proposed again after the failure");
+            } else {
+                tell(pull, "ada comments /holdpoint plan");
+                hosted.comment("ada", pull.number(), "/holdpoint plan");
+            }
             return true;
         }
         return pull.agent.isEmpty() && pull.parts.isEmpty() && answerStatus(pull);

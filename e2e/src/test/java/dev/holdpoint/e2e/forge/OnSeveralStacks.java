@@ -98,7 +98,7 @@ abstract class OnSeveralStacks extends OnForge {
             }
             adjust.accept(settings);
         });
-        String baseline = cloneAs("ada")
+        String baseline = withMoreFiles(cloneAs("ada"))
                 .commit(MODULE, module("nobody", "10.0.0.0/24"))
                 .commit("app/main.tf", CALL + (reads ? READER : ""))
                 .commit("dns/main.tf", CALL)
@@ -107,7 +107,10 @@ abstract class OnSeveralStacks extends OnForge {
         stacks = new SeveralStacks(shop, pods);
         CapabilitiesSpec capabilities = new CapabilitiesSpec();
         capabilities.baseline = baseline;
-        Consumer<StackSpec> common = stack -> stack.capabilities = adopted ? capabilities : null;
+        Consumer<StackSpec> common = stack -> {
+            stack.capabilities = adopted ? capabilities : null;
+            adjustStack(stack);
+        };
         stacks.addStack("network", common.andThen(stack -> stack.outputConsumers = List.of("app")));
         stacks.addStack("dns", common);
         stacks.addStack("app", stack -> {
@@ -121,6 +124,14 @@ abstract class OnSeveralStacks extends OnForge {
             }
         });
     }
+
+    /** Adds to the files that the stacks are installed with. */
+    WorkingCopy withMoreFiles(WorkingCopy first) {
+        return first;
+    }
+
+    /** Edits one of the three stacks before it is signed. Its path is its name. */
+    void adjustStack(StackSpec stack) {}
 
     /** Dora opens a pull request that gives the module this text. */
     void open(String branch, String module) throws IOException {

@@ -2,12 +2,12 @@ package dev.holdpoint.e2e.forge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.ApproverRoster;
 import dev.holdpoint.api.ForgeAccountSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.StackTrigger;
 import dev.holdpoint.core.apply.ApplyOutcome;
 import dev.holdpoint.reconcile.ShopAtWork;

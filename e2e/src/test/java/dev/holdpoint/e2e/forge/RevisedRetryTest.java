@@ -1,16 +1,17 @@
 package dev.holdpoint.e2e.forge;
 
-import org.junit.jupiter.api.BeforeEach;
-import dev.holdpoint.core.approval.InterventionRequest;
-import dev.holdpoint.api.PullRequestState;
-import dev.holdpoint.api.Phase;
-import org.junit.jupiter.api.Test;
-import dev.holdpoint.api.EditOperation;
-import dev.holdpoint.ports.run.RunKind;
-import java.time.Duration;
 import static dev.holdpoint.e2e.forge.HostedRepository.ReviewAction.APPROVE;
 import static dev.holdpoint.e2e.forge.HostedRepository.ReviewAction.REQUEST_CHANGES;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.holdpoint.api.EditOperation;
+import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.core.approval.InterventionRequest;
+import dev.holdpoint.ports.run.RunKind;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** An agent revises a change whose apply has failed. With the real roles and engine, on the fake GitHub. */
 class RevisedRetryTest extends OnBusyStacks {
@@ -119,7 +120,10 @@ class RevisedRetryTest extends OnBusyStacks {
         DayProposal failed = add("replaced", null);
         fail(failed);
         String branch = status(failed).pullRequest.branch;
-        String fix = cloneAs("dora").checkout(branch).commit("app/fix.tf", "locals { fixed = true }\n").push(branch);
+        String fix = cloneAs("dora")
+                .checkout(branch)
+                .commit("app/fix.tf", "locals { fixed = true }\n")
+                .push(branch);
         settle();
 
         DayProposal revision = add("revised", failed.name);

@@ -36,6 +36,7 @@ import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.runs.RunRoles;
+import dev.holdpoint.runner.ApplyGate;
 import dev.holdpoint.runner.gate.ShopGate;
 import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.PendingSettings;
@@ -81,6 +82,12 @@ final class SeveralStacks {
     /** The runs that the test lets start. */
     Predicate<RunRequest> playing = run -> true;
 
+    /** Called before each plan run. */
+    Consumer<RunRequest> onPlan = run -> {};
+
+    /** The apply runs whose engine fails. */
+    Predicate<RunRequest> failing = run -> false;
+
     /** What people do while an engine applies. The roles see it together with the outcome. */
     Runnable duringApply = () -> {};
 
@@ -97,7 +104,7 @@ final class SeveralStacks {
 
     private final ShopWorld world;
     private final HostedRepository hosted;
-    private final EnginePods pods;
+    final EnginePods pods;
     private final Ports usual;
     private final Ports ports;
     private ControllerWiring controller;
@@ -382,13 +389,20 @@ final class SeveralStacks {
         InfrastructureChange change = world.changes().byUid(run.change().uid).orElseThrow();
         Optional<RunApi.Assignment> given = as(run.asker(), () -> desk.assignment(pod));
         if (given.isPresent() && run.kind() == RunKind.APPLY) {
-            pods.apply(
-                    given.get(),
-                    it -> ShopGate.of(world, ports, it, () -> onClaim.accept(run), change, PendingRuns.pod(run)));
+            Function<RunApi.Assignment, ApplyGate> gate =
+                    it -> ShopGate.of(world, ports, it, () -> onClaim.accept(run), change, PendingRuns.pod(run));
+            if (failing.test(run)) {
+                pods.failToApply(given.get(), gate);
+            } else {
+                pods.apply(given.get(), gate);
+            }
             applies.add(run.stack());
             duringApply.run();
         } else if (given.isPresent()) {
             String round = run.change().uid + " " + run.round();
+            if (run.kind() == RunKind.PLAN) {
+                onPlan.accept(run);
+            }
             if (run.kind() == RunKind.RENDER && !renders.containsKey(round)) {
                 renders.put(round, pods.product(run.kind(), given.get()));
             }

@@ -2,18 +2,17 @@ package dev.holdpoint.e2e.forge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.api.Phase;
-import java.time.Instant;
-import dev.holdpoint.core.approval.ForgeReview;
-import dev.holdpoint.api.PullRequestState;
-import org.junit.jupiter.api.Test;
-import dev.holdpoint.api.InfrastructureChange;
-import java.io.IOException;
-import java.util.List;
-import dev.holdpoint.core.apply.ApplyOutcome;
-import java.time.Duration;
 import dev.holdpoint.api.ForgeType;
+import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.core.apply.ApplyOutcome;
+import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.e2e.forge.HostedRepository.Protection;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 /** A rejection that was a click can be withdrawn or overruled on every forge, with the settings that {@code init} writes. */
 abstract class WithdrawalContract extends OnTriggeredStack {
@@ -44,7 +43,9 @@ abstract class WithdrawalContract extends OnTriggeredStack {
                 .map(ForgeReview::submitted)
                 .max(Instant::compareTo)
                 .orElseGet(Instant::now);
-        takeInUntil("the next second", () -> hosted.type() != ForgeType.Gitea || Instant.now().isAfter(rejected.plusSeconds(1)));
+        takeInUntil(
+                "the next second",
+                () -> hosted.type() != ForgeType.Gitea || Instant.now().isAfter(rejected.plusSeconds(1)));
         return reply("carl", shop.number(), "/holdpoint unreject");
     }
 

@@ -13,12 +13,24 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Runs the real sidecar, wrapper and OpenTofu in a folder, for tests outside this package. */
 public final class EnginePods {
 
+    /** With this variable, the engine's apply fails before it changes anything. */
+    private static final String FAIL = "QUOTA_EXCEEDED";
+
     private final Path folder;
+
+    /** The providers that runs get. */
+    public Optional<Path> mirror = Optional.empty();
+
+    /** Variables that the engine gets besides those of its assignment, as from a Secret. */
+    public Map<String, String> login = Map.of();
 
     public EnginePods(Path folder) {
         this.folder = folder;
@@ -32,12 +44,14 @@ public final class EnginePods {
 
     /** Each run copies and hashes its engine, which for the binary itself takes longer than a small plan. */
     private static String launcher() {
-        return "exec '" + PlayedPod.engine() + "' \"$@\"\n";
+        return "case \"$" + FAIL + " $*\" in yes*' apply '*) echo 'Error: quota exceeded' >&2; exit 1;; esac\n"
+                + "exec '" + PlayedPod.engine() + "' \"$@\"\n";
     }
 
     /** The product of a plan or render run. */
     public Delivery product(RunKind kind, Assignment given) throws IOException, InterruptedException {
-        try (PlayedPod pod = pod(kind, given).sidecar()) {
+        try (PlayedPod pod =
+                pod(kind, kind == RunKind.PLAN ? with(given, login) : given).sidecar()) {
             pod.wrapper();
             return pod.product();
         }
@@ -45,10 +59,22 @@ public final class EnginePods {
 
     /** An apply run behind this gate. */
     public void apply(Assignment given, Function<Assignment, ApplyGate> gate) throws IOException, InterruptedException {
-        try (PlayedPod pod = pod(RunKind.APPLY, given).sidecar(gate)) {
+        try (PlayedPod pod = pod(RunKind.APPLY, with(given, login)).sidecar(any -> gate.apply(given))) {
             assertThat(pod.render()).as(pod::log).isEqualTo(EngineRun.DONE);
             pod.wrapper();
         }
+    }
+
+    /** The same with an engine that fails after the pod has taken the lock. */
+    public void failToApply(Assignment given, Function<Assignment, ApplyGate> gate)
+            throws IOException, InterruptedException {
+        apply(with(given, Map.of(FAIL, "yes")), any -> gate.apply(given));
+    }
+
+    private static Assignment with(Assignment given, Map<String, String> more) {
+        Map<String, String> environment = new HashMap<>(given.environment());
+        environment.putAll(more);
+        return given.in(environment);
     }
 
     /** A plan records absolute paths, so every run has the same folder. */
@@ -59,6 +85,9 @@ public final class EnginePods {
         }
         PlayedPod pod = new PlayedPod(root, kind, given, new MemoryGate());
         pod.swapEngine(launcher());
+        if (mirror.isPresent()) {
+            Files.createSymbolicLink(pod.paths.providers(), mirror.get());
+        }
         return pod;
     }
 }
