@@ -142,8 +142,8 @@ final class BallotObserver {
                 earlier.remember(votes.poll());
             }
         }
-        LazyFact<Optional<Hold>> groupHold =
-                new LazyFact<>(() -> ChangeGroup.flowOf(context, changes).beforeOrder(context.stack()));
+        LazyFact<Optional<Hold>> groupHold = new LazyFact<>(() -> ChangeGroup.flowOf(context, changes)
+                .beforeOrder(context.stack(), new GroupHalts(context, reviews::observed)::of));
         return new AttestorObservation.Rendered(
                 new AttestSnapshot.Rendered(round, check, count, order, groupHold),
                 context,

@@ -1,11 +1,10 @@
 package dev.holdpoint.attestor;
 
-import dev.holdpoint.reconcile.round.EarlierRevisions;
-import dev.holdpoint.core.ledger.Rejections;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.ForgeReview;
+import dev.holdpoint.core.ledger.Rejections;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.ports.Lagging;
 import dev.holdpoint.ports.forge.Forge;
@@ -16,6 +15,7 @@ import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import dev.holdpoint.reconcile.pullrequest.MergeRules;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
+import dev.holdpoint.reconcile.round.EarlierRevisions;
 import dev.holdpoint.reconcile.round.RoundReviews;
 import java.time.Instant;
 import java.util.HashMap;
@@ -39,8 +39,7 @@ record ReviewBinding(ChangeContext context, Changes changes, Forge forge, Forge.
                                                 : review))
                                 .toList(),
                         plan)
-                .with(
-                        wasRejected(submitted) ? unrejected() : Map.of());
+                .with(wasRejected(submitted) ? unrejected() : Map.of());
     }
 
     /** The forge need not list a rejection that blocks: its review may be deleted, or belong to another pull request. */

@@ -33,10 +33,7 @@ record TakeInHold(Forges forges, Clock clock) implements ApplyHold {
                         .isPresent()) {
             return Optional.empty();
         }
-        List<String> unmerged = awaited.stream()
-                .filter(number -> !isMerged(context, number))
-                .map(number -> "pull request " + number)
-                .toList();
+        List<String> unmerged = unmerged(forges, context, awaited);
         if (unmerged.isEmpty()) {
             return Optional.empty();
         }
@@ -53,8 +50,16 @@ record TakeInHold(Forges forges, Clock clock) implements ApplyHold {
                 clock.instant().plus(RequeueIntervals.IDLE)));
     }
 
+    /** Names those of the awaited pull requests that are not merged. */
+    static List<String> unmerged(Forges forges, ChangeContext context, Set<Long> awaited) {
+        return awaited.stream()
+                .filter(number -> !isMerged(forges, context, number))
+                .map(number -> "pull request " + number)
+                .toList();
+    }
+
     /** The ledger has no entry for a pull request that a person merged. */
-    private boolean isMerged(ChangeContext context, long number) {
+    private static boolean isMerged(Forges forges, ChangeContext context, long number) {
         return context.settings().hasForge()
                 && forges.of(context.settings().repository())
                         .get(number)

@@ -142,7 +142,15 @@ final class CommentCommands {
                                             : problem,
                                     word));
                 case CommentCommand.Why why -> reply(discussion, command, () -> why(discussion, changes));
-                case CommentCommand.Unreject unreject -> reply(discussion, command, () -> PullRequestNotices.unrejected(discussion.context().settings().forgeProfile().dismissalAdvice()));
+                case CommentCommand.Unreject unreject ->
+                    reply(
+                            discussion,
+                            command,
+                            () -> PullRequestNotices.unrejected(discussion
+                                    .context()
+                                    .settings()
+                                    .forgeProfile()
+                                    .dismissalAdvice()));
                 case CommentCommand.Allow allow ->
                     reply(discussion, command, () -> allow(discussion, command, allow, changes));
                 case CommentCommand.Stop stop ->

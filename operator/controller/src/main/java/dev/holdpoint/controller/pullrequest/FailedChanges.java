@@ -1,12 +1,12 @@
 package dev.holdpoint.controller.pullrequest;
 
-import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.api.ApprovalStatus;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.change.RefNames;
+import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.change.PlanScopes;
@@ -29,7 +29,8 @@ final class FailedChanges {
     static Optional<InfrastructureChange> of(Forge.PullRequest pull, Changes changes) {
         Optional<InfrastructureChange> first =
                 RefNames.changeOfBranch(pull.head()).flatMap(id -> changes.find(id.namespace(), id.name()));
-        LazyFact<Optional<InfrastructureChange>> described = new LazyFact<>(() -> Optional.of(DESCRIPTION.matcher(pull.body()))
+        LazyFact<Optional<InfrastructureChange>> described =
+                new LazyFact<>(() -> Optional.of(DESCRIPTION.matcher(pull.body()))
                         .filter(Matcher::lookingAt)
                         .flatMap(marker -> changes.byUid(marker.group(1))));
         // A revision writes the description, and pushes its edits, before the first change has let go.
@@ -37,7 +38,8 @@ final class FailedChanges {
                         && ChangeGroup.phase(change) != Phase.Superseded
                         && change.getStatus().pullRequest.state != PullRequestState.Detached)
                 .filter(change -> !canContinue(change)
-                        || described.get()
+                        || described
+                                .get()
                                 .filter(it -> change.getMetadata().getName().equals(it.getSpec().supersedes))
                                 .isEmpty())
                 .or(described::get)

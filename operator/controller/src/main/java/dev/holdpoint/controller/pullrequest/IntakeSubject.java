@@ -64,13 +64,16 @@ record IntakeSubject(
     }
 
     Optional<IntakeSnapshot.Latest> latest() {
-        return last().filter(last -> failed.isEmpty() || Retries.isRetry(last)).map(last -> new IntakeSnapshot.Latest(
-                ChangeGroup.isMember(last),
-                ChangeOrigin.pullRequest(last).orElseThrow().commit().equals(source),
-                isBeingApplied(),
-                changes().stream().allMatch(IntakeSubject::isAbandoned),
-                changes().stream().flatMap(it -> Withdrawals.of(it).stream()).toList(),
-                drafts()));
+        return last().filter(last -> failed.isEmpty() || Retries.isRetry(last))
+                .map(last -> new IntakeSnapshot.Latest(
+                        ChangeGroup.isMember(last),
+                        ChangeOrigin.pullRequest(last).orElseThrow().commit().equals(source),
+                        isBeingApplied(),
+                        changes().stream().allMatch(IntakeSubject::isAbandoned),
+                        changes().stream()
+                                .flatMap(it -> Withdrawals.of(it).stream())
+                                .toList(),
+                        drafts()));
     }
 
     private IntakeSnapshot.Drafts drafts() {

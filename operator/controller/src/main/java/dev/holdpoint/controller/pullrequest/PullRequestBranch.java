@@ -73,7 +73,8 @@ public record PullRequestBranch(ChangeContext context, String name, SshSigner op
 
     /** Whether somebody other than the operator has pushed edits. */
     boolean hasOthersEdits() {
-        return head().filter(head -> !context.isSignedByOperator(context.pullRequestCommits().source(head)))
+        return head().filter(head ->
+                        !context.isSignedByOperator(context.pullRequestCommits().source(head)))
                 .isPresent();
     }
 

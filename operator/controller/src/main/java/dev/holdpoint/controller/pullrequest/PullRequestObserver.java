@@ -1,6 +1,5 @@
 package dev.holdpoint.controller.pullrequest;
 
-import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
@@ -20,7 +19,6 @@ import dev.holdpoint.core.flow.pullrequest.WithdrawalReason;
 import dev.holdpoint.ports.Concurrently;
 import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.ports.change.ChangeOrigin;
-import dev.holdpoint.ports.change.PlanScopes;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.ports.git.UntrustedRef;
@@ -34,6 +32,7 @@ import dev.holdpoint.reconcile.edits.OpenChangeLimit;
 import dev.holdpoint.reconcile.edits.ParentChanges;
 import dev.holdpoint.reconcile.edits.PullRequestAuthors;
 import dev.holdpoint.reconcile.edits.UnappliedCommits;
+import dev.holdpoint.reconcile.pullrequest.CommentCommand;
 import dev.holdpoint.reconcile.pullrequest.MergeRules;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.reconcile.watch.ObservedForge;
@@ -90,8 +89,8 @@ final class PullRequestObserver {
                 .flatMap(forge::get)
                 .filter(it -> it.state() == PullRequestState.Open));
         this.group = new LazyFact<>(() -> ChangeGroup.of(change, parts.changes()));
-        this.commands = new LazyFact<>(() -> new CommentCommands.Given(
-                discussion(), readCommands(), List.of(change), List.of(context.stack())));
+        this.commands = new LazyFact<>(() ->
+                new CommentCommands.Given(discussion(), readCommands(), List.of(change), List.of(context.stack())));
     }
 
     /** A command that a retry of an earlier revision has taken up has no reply, and must not get one now. */
@@ -319,7 +318,8 @@ final class PullRequestObserver {
         if (!retries.standing().isEmpty()) {
             return Predecessor.RETRIED;
         }
-        if (!retries.changes().isEmpty() || older.get().filter(it -> !Revisions.handsOver(it)).isPresent()) {
+        if (!retries.changes().isEmpty()
+                || older.get().filter(it -> !Revisions.handsOver(it)).isPresent()) {
             return Predecessor.ENDING;
         }
         return inherited.get().isPresent() ? Predecessor.ENDED : Predecessor.NONE;
@@ -362,7 +362,8 @@ final class PullRequestObserver {
         if (source.isEmpty()) {
             return parts.sources()
                     .last(context, number)
-                    .filter(last -> ParentChanges.isSplit(change) ? !Withdrawals.isRevised(last) : Retries.isRetry(last))
+                    .filter(last ->
+                            ParentChanges.isSplit(change) ? !Withdrawals.isRevised(last) : Retries.isRetry(last))
                     .isPresent();
         }
         return parts.sources()

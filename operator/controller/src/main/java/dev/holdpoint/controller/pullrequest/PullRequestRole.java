@@ -137,7 +137,10 @@ public final class PullRequestRole implements Role {
         ChangeStatus status = change.getStatus();
         return status == null
                 || status.phase == null
-                || (status.phase == Phase.Pending && isQueued(change) && !PlanHeads.isOnSource(change) && change.getSpec().supersedes == null);
+                || (status.phase == Phase.Pending
+                        && isQueued(change)
+                        && !PlanHeads.isOnSource(change)
+                        && change.getSpec().supersedes == null);
     }
 
     private static boolean isInBatch(InfrastructureChange change) {

@@ -1,16 +1,17 @@
 package dev.holdpoint.controller.pullrequest;
 
-import dev.holdpoint.reconcile.edits.ParentChanges;
-import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.api.InfrastructureChange;
-import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.core.flow.pullrequest.WithdrawalReason;
 import dev.holdpoint.ports.Lagging;
-import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.ports.change.PlanScopes;
-import java.util.List;
+import dev.holdpoint.reconcile.Phases;
+import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.context.ChangeGroup;
+import dev.holdpoint.reconcile.edits.ParentChanges;
+import java.util.List;
+
 /**
  * The changes that comments and pushes have created on the pull request of an agent's change after its apply failed or was partial.
  *

@@ -111,7 +111,11 @@ final class ReviewerRequests {
         List<Long> accounts = accounts(
                 people.stream().flatMap(name -> context.settings().roster().person(name).stream()), forge, done);
         if (!accounts.isEmpty()) {
-            forge.requestReviewsAgain(pull.number(), accounts, new Forge.Renewal(opened, true), RoundScopes.revision(context.change()).shortName(16));
+            forge.requestReviewsAgain(
+                    pull.number(),
+                    accounts,
+                    new Forge.Renewal(opened, true),
+                    RoundScopes.revision(context.change()).shortName(16));
         }
         sent.put(request, true);
     }

@@ -1,6 +1,5 @@
 package dev.holdpoint.controller.pullrequest;
 
-import java.util.Set;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
@@ -10,6 +9,7 @@ import dev.holdpoint.reconcile.ChangeConditions;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Hands the pull request of a superseded change over to its revision, so that the conversation stays in one place. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -87,6 +88,15 @@ public record GroupFlow(List<GroupMember> members) {
      * nothing in the group waits for people.
      */
     public Optional<Hold> beforeOrder(String stack) {
+        return beforeOrder(stack, any -> Optional.empty());
+    }
+
+    /**
+     * The same, if people have halted some stacks. Such a wait has no end, so the group does not start without those stacks.
+     *
+     * @param halt why a stack is halted, as a clause that follows "while"
+     */
+    public Optional<Hold> beforeOrder(String stack, Function<String, Optional<Hold>> halt) {
 
         Optional<GroupMember> own =
                 members.stream().filter(it -> it.stack().equals(stack)).findFirst();
@@ -97,6 +107,14 @@ public record GroupFlow(List<GroupMember> members) {
                     WaitReason.GROUP));
         }
         List<GroupMember> unready = unready(stack);
+        Optional<Hold> halted = together(stack)
+                .filter(any -> unready.stream().allMatch(it -> hasApprovals(it.progress())))
+                .flatMap(it -> halt.apply(it.stack()).stream())
+                .findFirst();
+        if (halted.isPresent()) {
+            return halted.map(
+                    it -> new Hold("approved; no stack is applied while " + it.because(), it.next(), it.cause()));
+        }
         if (!unready.isEmpty()) {
             List<GroupMember> unapproved = unready.stream()
                     .filter(it -> !it.progress().isInLine() && it.progress() != Progress.STALLED)
@@ -141,16 +159,22 @@ public record GroupFlow(List<GroupMember> members) {
     }
 
     private List<GroupMember> unready(String stack) {
+        return together(stack)
+                .filter(it -> !it.stack().equals(stack) && !isReady(it))
+                .toList();
+    }
+
+    private static boolean hasApprovals(Progress progress) {
+        return progress.isApproved() || progress.isInLine() || progress == Progress.STALLED;
+    }
+
+    /** The stacks that start together with this one, itself included; none once the group has started. */
+    private Stream<GroupMember> together(String stack) {
         Optional<String> skipped = members.stream()
                 .filter(it -> it.stack().equals(stack))
                 .findFirst()
                 .flatMap(GroupMember::skips);
-        return hasStarted()
-                ? List.of()
-                : members.stream()
-                        .filter(it ->
-                                !it.stack().equals(stack) && !isReady(it) && !skipped.equals(Optional.of(it.stack())))
-                        .toList();
+        return hasStarted() ? Stream.empty() : members.stream().filter(it -> !skipped.equals(Optional.of(it.stack())));
     }
 
     private static boolean isReady(GroupMember member) {

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +63,24 @@ class GroupFlowTest {
     @Test
     void neither_an_apply_window_nor_a_missing_output_holds_the_others() {
         assertThat(group(APPROVED, DELAYED, UNPLANNABLE).beforeOrder("network")).isEmpty();
+    }
+
+    @Test
+    void a_halted_stack_holds_all_until_the_group_has_started() {
+        Function<String, Optional<Hold>> halt =
+                stack -> Optional.of(new Hold("dns is paused", Actor.PLATFORM, WaitReason.PAUSE))
+                        .filter(any -> stack.equals("dns"));
+        for (String stack : List.of("network", "dns", "app")) {
+            assertThat(group(APPROVED, APPROVED, APPROVED).beforeOrder(stack, halt))
+                    .contains(new Hold(
+                            "approved; no stack is applied while dns is paused", Actor.PLATFORM, WaitReason.PAUSE));
+        }
+        assertThat(group(APPROVED, UNAPPROVED, APPROVED)
+                        .beforeOrder("network", halt)
+                        .map(Hold::next))
+                .as("missing approvals are named first")
+                .contains(Actor.APPROVERS);
+        assertThat(group(APPLIED, APPROVED, APPROVED).beforeOrder("app", halt)).isEmpty();
     }
 
     @Test

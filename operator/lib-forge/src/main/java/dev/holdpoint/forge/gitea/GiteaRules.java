@@ -1,6 +1,5 @@
 package dev.holdpoint.forge.gitea;
 
-import dev.holdpoint.ports.forge.GiteaProfile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.holdpoint.forge.RequiredReviews;
@@ -11,6 +10,7 @@ import dev.holdpoint.ports.Concurrently;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.Forge.UnmetRule;
+import dev.holdpoint.ports.forge.GiteaProfile;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -181,8 +181,8 @@ record GiteaRules(RestClient api, String repo, GiteaConflicts conflicts) {
                     .removeIf(it -> !it.getValue().path("official").asBoolean() && !writers.contains(it.getKey()));
         }
         return verdicts.values().stream()
-                .map(review ->
-                        UnmetRules.changesRequested(review.at("/user/login").asText(),
+                .map(review -> UnmetRules.changesRequested(
+                        review.at("/user/login").asText(),
                         Optional.of(new UnmetRule.Reviewer(
                                 review.at("/user/id").asLong(),
                                 officialOnesBlock && review.path("official").asBoolean())),

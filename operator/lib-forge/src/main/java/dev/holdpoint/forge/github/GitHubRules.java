@@ -1,8 +1,5 @@
 package dev.holdpoint.forge.github;
 
-import dev.holdpoint.ports.forge.GitHubProfile;
-import java.util.Map;
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.forge.RequiredReviews;
 import dev.holdpoint.forge.UnmetRules;
@@ -11,8 +8,11 @@ import dev.holdpoint.forge.http.RestClient;
 import dev.holdpoint.ports.Concurrently;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.Forge.UnmetRule;
+import dev.holdpoint.ports.forge.GitHubProfile;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -30,7 +30,9 @@ record GitHubRules(GitHubApi api) {
         List<UnmetRule> checks = new GitHubChecks(api, pull.headCommit()).unmet(base);
         List<UnmetRule> unmet = new ArrayList<>(checks);
         JsonNode now = current.get();
-        if (base.hasClassic() || base.has("pull_request") || !rejecters(pull.number()).isEmpty()) {
+        if (base.hasClassic()
+                || base.has("pull_request")
+                || !rejecters(pull.number()).isEmpty()) {
             unmet.addAll(api.waiting
                     .read(
                             pull.number(),
@@ -100,7 +102,8 @@ record GitHubRules(GitHubApi api) {
                         review -> review.at("/user/login").asText(), GitHubJson::user, (one, same) -> one));
     }
 
-    private static List<UnmetRule> reviews(GitHubBranch base, GitHubGraphQl facts, Supplier<Map<String, Long>> rejecters) {
+    private static List<UnmetRule> reviews(
+            GitHubBranch base, GitHubGraphQl facts, Supplier<Map<String, Long>> rejecters) {
         List<UnmetRule> unmet = new ArrayList<>();
         long required = required(base, facts);
         long given = facts.writersWho("APPROVED").size();
@@ -119,7 +122,8 @@ record GitHubRules(GitHubApi api) {
                                     : "the base branch requires another approving review, such as a code owner's or one of the latest push"));
         }
         // Only the rule "Require a pull request" makes a request for changes block the merge.
-        boolean blocks = base.has("pull_request") || facts.classic("requiredApprovingReviewCount").isNumber();
+        boolean blocks = base.has("pull_request")
+                || facts.classic("requiredApprovingReviewCount").isNumber();
         for (String login : facts.writersWho("CHANGES_REQUESTED")) {
             unmet.add(UnmetRules.changesRequested(
                     login,

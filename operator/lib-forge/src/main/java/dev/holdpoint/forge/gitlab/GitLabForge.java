@@ -262,7 +262,8 @@ public final class GitLabForge implements Forge {
             writeComment(
                     number,
                     Optional.empty(),
-                    marker + "\n" + mentions + ": you rejected an earlier version of this change. Please review its new plan.");
+                    marker + "\n" + mentions
+                            + ": you rejected an earlier version of this change. Please review its new plan.");
         }
     }
 

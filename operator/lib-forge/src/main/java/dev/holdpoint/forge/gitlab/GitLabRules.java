@@ -1,6 +1,5 @@
 package dev.holdpoint.forge.gitlab;
 
-import dev.holdpoint.ports.forge.GitLabProfile;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.forge.RequiredReviews;
 import dev.holdpoint.forge.UnmetRules;
@@ -8,6 +7,7 @@ import dev.holdpoint.forge.http.JsonFields;
 import dev.holdpoint.forge.http.RestClient;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.Forge.UnmetRule;
+import dev.holdpoint.ports.forge.GitLabProfile;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -127,7 +127,8 @@ record GitLabRules(GitLabProject project) {
             case "draft_status" -> UnmetRules.DRAFT;
             case "ci_must_pass" -> new UnmetRule(UnmetRule.Kind.CHECK_FAILED, "the pipeline must succeed");
             case "not_approved" -> new UnmetRule(UnmetRule.Kind.REVIEWS, "an approval rule is not met");
-            case REQUESTED_CHANGES -> UnmetRules.changesRequested("a reviewer", Optional.empty(), GitLabProfile.GITLAB.dismissalAdvice());
+            case REQUESTED_CHANGES ->
+                UnmetRules.changesRequested("a reviewer", Optional.empty(), GitLabProfile.GITLAB.dismissalAdvice());
             default ->
                 new UnmetRule(
                         UnmetRule.Kind.MERGE_REFUSED,
@@ -229,8 +230,8 @@ record GitLabRules(GitLabProject project) {
                                 .path("access_level")
                                 .asInt()
                         >= DEVELOPER)
-                .map(note ->
-                        UnmetRules.changesRequested(note.at("/author/username").asText(),
+                .map(note -> UnmetRules.changesRequested(
+                        note.at("/author/username").asText(),
                         Optional.of(new UnmetRule.Reviewer(GitLabJson.author(note), blocking)),
                         blocking ? GitLabProfile.GITLAB.dismissalAdvice() : "are removed from the reviewers"))
                 .toList();

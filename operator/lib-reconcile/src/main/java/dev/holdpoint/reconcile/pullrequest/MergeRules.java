@@ -1,10 +1,5 @@
 package dev.holdpoint.reconcile.pullrequest;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import dev.holdpoint.core.approval.ForgeReview;
-import dev.holdpoint.core.ledger.Rejections;
-import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.api.BranchRequirement;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.ChangeStatus;
@@ -12,6 +7,9 @@ import dev.holdpoint.api.ForgeAuditStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.MergeMode;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.core.approval.Decision;
+import dev.holdpoint.core.approval.ForgeReview;
+import dev.holdpoint.core.ledger.Rejections;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.forge.Forge.UnmetRule;
@@ -20,6 +18,8 @@ import dev.holdpoint.ports.git.UntrustedRef;
 import dev.holdpoint.reconcile.commits.MergeRule;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.context.ChangeContext;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -69,7 +69,9 @@ public final class MergeRules {
     public static List<UnmetRule> shown(ChangeContext context, Forge forge, Forge.PullRequest pull) {
         List<UnmetRule> unmet = new ArrayList<>();
         for (UnmetRule rule : forge.unmetRules(pull)) {
-            if (rule.reviewer().filter(it -> isRecorded(context, forge, pull, it.account())).isEmpty()) {
+            if (rule.reviewer()
+                    .filter(it -> isRecorded(context, forge, pull, it.account()))
+                    .isEmpty()) {
                 unmet.add(rule);
             } else if (!rule.isAdvisory()) {
                 unmet.add(new UnmetRule(UnmetRule.Kind.REVIEWS, rule.text()));
