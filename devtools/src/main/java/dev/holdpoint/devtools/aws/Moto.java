@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -86,16 +87,16 @@ public record Moto(Path folder) {
 
     /** Starts it among the daemons of a cluster unless it runs already; returns when it answers. */
     public void start(Daemons daemons, String address, int port) {
+        start(daemons, address, port, List.of("-m", "moto.server", "-H", address, "-p", Integer.toString(port)));
+    }
+
+    /** The same with other arguments for Python, such as a script that wraps moto. */
+    public void start(Daemons daemons, String address, int port, List<String> arguments) {
         if (daemons.alive(DAEMON).isEmpty()) {
             // the programs of a virtual environment that was moved name the place where it was made
-            List<String> words = List.of(
-                    folder.resolve("bin/python").toString(),
-                    "-m",
-                    "moto.server",
-                    "-H",
-                    address,
-                    "-p",
-                    Integer.toString(port));
+            List<String> words =
+                    new ArrayList<>(List.of(folder.resolve("bin/python").toString()));
+            words.addAll(arguments);
             daemons.start(
                     DAEMON, words, Map.of("PYTHONDONTWRITEBYTECODE", "1", "MOTO_IAM_LOAD_MANAGED_POLICIES", "true"));
         }

@@ -13,6 +13,7 @@ import dev.holdpoint.cli.init.CloudOptions.Flag;
 import dev.holdpoint.kubernetes.Namespaces;
 import dev.holdpoint.ports.run.RunPaths;
 import dev.holdpoint.ports.run.RunVariables;
+import dev.holdpoint.review.scan.AwsRoles;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -237,6 +238,7 @@ final class CloudIdentities {
         List<String> lines = new ArrayList<>();
         Set<String> existing = new TreeSet<>();
         Set<String> accounts = new TreeSet<>();
+        Set<String> kept = new TreeSet<>();
         Set<String> shared = new TreeSet<>();
         chosen.forEach((stack, cloud) -> {
             lines.addAll(List.of("", "Cloud sign-in of " + stack + ":"));
@@ -249,8 +251,8 @@ final class CloudIdentities {
                         .forEach(it -> lines.add(identityRow("apply", it, Namespaces.RUNS_APPLY + ":" + stack)));
             }
             List<AwsProfile> named = Objects.requireNonNullElse(cloud.awsProfiles, List.of());
-            named.forEach(it -> lines.add(
-                    InitContext.rowText("  profile", it.name + " is account " + EarlierClouds.account(it.applyRole))));
+            named.forEach(it -> lines.add(profileRow(it)));
+            named.stream().filter(it -> it.applyRole.equals(it.name)).forEach(it -> kept.add(it.name));
             Stream.of(
                             identities(cloud.plan),
                             identities(observe ? null : cloud.apply),
@@ -276,6 +278,8 @@ final class CloudIdentities {
                                         : "New plan and apply roles in the AWS accounts",
                                 accounts)
                         + sentence("Your identities, which must trust the runs' service accounts", existing)
+                        + sentence(
+                                observe ? "After a cutover, applies keep your roles" : "Applies keep your roles", kept)
                         + sentence("Variables", shared)));
 
         warnings.forEach(context::warn);
@@ -296,6 +300,18 @@ final class CloudIdentities {
                 .flatMap(List::stream)
                 .filter(it -> IDENTITY.contains(it.name))
                 .map(it -> it.value);
+    }
+
+    private static String profileRow(AwsProfile profile) {
+        return AwsRoles.isArn(profile.name)
+                ? InitContext.rowText(
+                        "  role",
+                        profile.name + ": plans use a read-only role, and applies "
+                                + (profile.applyRole.equals(profile.name)
+                                        ? "keep this one"
+                                        : "use " + profile.applyRole))
+                : InitContext.rowText(
+                        "  profile", profile.name + " is account " + EarlierClouds.account(profile.applyRole));
     }
 
     private String identityRow(String phase, String identity, String account) {

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How a provider block or a remote state signs in to AWS, as far as it is known before a run.
@@ -32,6 +33,19 @@ public record AwsLogin(UnitValue role, UnitValue profile, boolean sessionPolicy)
                 .map(source -> source.substring(source.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT))
                 .findFirst()
                 .orElse(name);
+    }
+
+    /** Whether a module has two local names for the AWS provider. The engine then ignores the blocks of one, with only a warning. */
+    public static boolean hasTwoNames(Body module) {
+        Stream<String> required = module.blocks("terraform").stream()
+                .flatMap(terraform -> terraform.body().blocks("required_providers").stream())
+                .flatMap(block -> block.body().attributes().stream())
+                .map(Attribute::name);
+        return Stream.concat(required, module.blocks("provider").stream().map(block -> block.label(0)))
+                        .distinct()
+                        .filter(name -> providerType(module, name).equals("aws"))
+                        .count()
+                > 1;
     }
 
     /** The logins of each provider block, by its key in a plan. A block has several if it has {@code for_each}. */

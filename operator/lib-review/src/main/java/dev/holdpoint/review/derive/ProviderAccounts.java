@@ -5,6 +5,7 @@ import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.plan.Plan;
 import dev.holdpoint.core.plan.Value;
 import dev.holdpoint.core.scan.AwsLogin;
+import dev.holdpoint.core.scan.LoadedModules;
 import dev.holdpoint.review.scan.AwsRoles;
 import dev.holdpoint.review.scan.ConfigurationParser;
 import java.util.HashMap;
@@ -38,13 +39,15 @@ final class ProviderAccounts {
             return plan;
         }
         ProviderAccounts known = new ProviderAccounts(stack);
-        Map<String, List<AwsLogin>> written = AwsLogin.byProvider(ConfigurationParser.modules(tree, stack)
-                .constants()
-                .apply(Objects.requireNonNullElse(stack.workspace, "default")));
+        LoadedModules modules = ConfigurationParser.modules(tree, stack);
+        boolean ambiguous = modules.byFolder().values().stream().anyMatch(AwsLogin::hasTwoNames);
+        Map<String, List<AwsLogin>> written =
+                AwsLogin.byProvider(modules.constants().apply(Objects.requireNonNullElse(stack.workspace, "default")));
         Map<String, String> accounts = new HashMap<>();
         plan.surroundings()
                 .providers()
-                .forEach((key, settings) -> accounts.put(key, known.of(settings, written.get(key))));
+                .forEach((key, settings) ->
+                        accounts.put(key, ambiguous ? COMPUTED : known.of(settings, written.get(key))));
         return plan.in(accounts);
     }
 

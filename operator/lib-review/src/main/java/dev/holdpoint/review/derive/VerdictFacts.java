@@ -80,7 +80,8 @@ public record VerdictFacts(
             seen = sources.get().quiet().map(seen::after).orElse(seen);
         }
         CheckInput ruled = seen.ruled(custom.judge(policies, seen));
-        CheckInput shown = sources.map(it -> new DerivedSecrets(plan, it.stack(), it.tree(), it.baseTree()).mask(ruled))
+        CheckInput shown = sources.map(
+                        it -> new DerivedSecrets(placed, it.stack(), it.tree(), it.baseTree()).mask(ruled))
                 .orElse(ruled);
         CheckInput whole = ruled.with(traced(shown));
         return new Judged(whole, Checks.judge(whole), shown.with(whole.traced()));
