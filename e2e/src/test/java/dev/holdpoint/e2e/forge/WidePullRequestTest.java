@@ -59,6 +59,8 @@ class WidePullRequestTest extends OnSeveralStacks {
         stacks.work();
         Map<String, List<String>> requests = stacks.recordRequests();
         measure(file, names);
+        requests.forEach((role, sent) ->
+                System.out.println("API requests of " + role + " for " + names.size() + " stacks: " + sent.size()));
         assertThat(requests.get(RunRoles.OPERATOR).size()).isBetween(1, operatorPerStack * names.size());
         assertThat(requests.get(RunRoles.ATTESTOR).size()).isBetween(1, attestorPerStack * names.size());
     }

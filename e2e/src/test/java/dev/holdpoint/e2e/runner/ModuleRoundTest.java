@@ -310,7 +310,6 @@ final class ModuleRoundTest {
         assertThat(new ChangeBranch(
                                 new IntakeEdits(),
                                 OperatorSignatures::good,
-                                shop.world.ports().settings(),
                                 shop.world.ports().rounds())
                         .of(context())
                         .source()

@@ -19,9 +19,18 @@ import dev.holdpoint.core.flow.pullrequest.IntakeSnapshot;
 import dev.holdpoint.core.flow.pullrequest.MergeSnapshot;
 import dev.holdpoint.core.flow.pullrequest.PullRequestSnapshot;
 import dev.holdpoint.core.verdict.input.CheckInput;
+import dev.holdpoint.ports.run.Grants;
+import dev.holdpoint.ports.run.Runs;
+import dev.holdpoint.ports.state.Plans;
+import dev.holdpoint.ports.state.StateStore;
+import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.RoleLookups;
+import dev.holdpoint.reconcile.StatusWriter;
 import dev.holdpoint.review.derive.VerdictFacts;
 import java.lang.reflect.RecordComponent;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -107,6 +116,34 @@ class ArchitectureTest {
         assertThat(types)
                 .filteredOn(type -> type.isRecord() && type.getRecordComponents().length > 12)
                 .isEmpty();
+    }
+
+    @Test
+    void the_observers_of_both_roles_get_no_port_that_writes_to_the_cluster() {
+        Set<String> writing = Stream.of(
+                        Ports.class,
+                        Plans.class,
+                        Grants.class,
+                        Runs.class,
+                        StateStore.class,
+                        Changes.class,
+                        StatusWriter.class)
+                .map(Class::getName)
+                .collect(Collectors.toSet());
+        List<JavaClass> observers = CODE.stream()
+                .filter(type -> type.getName().matches("dev\\.holdpoint\\.(controller|attestor)\\.\\w+Observer"))
+                .toList();
+
+        assertThat(observers).extracting(JavaClass::getSimpleName).contains("ControllerObserver", "AttestObserver");
+        assertThat(observers.stream().flatMap(type -> type.getDirectDependenciesFromSelf().stream()))
+                .noneMatch(use -> writing.contains(use.getTargetClass().getName()));
+    }
+
+    @Test
+    void only_a_look_asks_for_cached_lookups() {
+        assertThat(CODE.get(RoleLookups.class).getMethod("cached").getAccessesToSelf())
+                .extracting(call -> call.getOrigin().getName())
+                .containsOnly("look");
     }
 
     /** The type, its nested types and their components. */

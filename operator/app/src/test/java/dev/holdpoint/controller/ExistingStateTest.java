@@ -90,12 +90,7 @@ final class ExistingStateTest {
         InfrastructureChange change = roles.change();
         change.getSpec().source.state = new StateSource();
 
-        assertThat(new StackQueue(
-                                world.changes(),
-                                world.ports().stateStore(),
-                                world.ports().clock(),
-                                3)
-                        .stateImport(world.context(change)))
+        assertThat(new StackQueue(world.changes(), world.ports().clock(), 3).stateImport(world.context(change)))
                 .isEqualTo(new ImportStatus.NotNeeded());
     }
 }

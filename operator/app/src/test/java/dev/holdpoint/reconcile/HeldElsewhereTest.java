@@ -256,7 +256,7 @@ class HeldElsewhereTest {
 
     private List<Objection> objections(InfrastructureChange change, Instant opened) {
         change.getMetadata().setCreationTimestamp(opened.toString());
-        return new HeldElsewhere(world.ports())
+        return new HeldElsewhere()
                 .of(world.context(change), new HeldElsewhere.PlanReach(Map.of(), harms), stack -> true);
     }
 

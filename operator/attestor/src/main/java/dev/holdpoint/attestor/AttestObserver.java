@@ -9,9 +9,9 @@ import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.UnverifiedSettings;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.ports.run.Grants;
-import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.ChangeLookup;
+import dev.holdpoint.reconcile.Lookups;
 import dev.holdpoint.reconcile.Phases;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
@@ -19,28 +19,32 @@ import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.edits.OnBase;
 import dev.holdpoint.reconcile.round.RoundJudge;
 import dev.holdpoint.reconcile.runs.ApplyRuns;
+import dev.holdpoint.review.derive.RoundDerivation;
 import java.util.Optional;
 
 /** Reads what the attestor decides on, from the sources themselves: Git, plan bytes, state, settings, ledger. */
 final class AttestObserver {
-    private final Ports ports;
-    private final ChangeContextLoader contextLoader;
+
     private final AttestorDependencies parts;
     private final ApplyRuns applies;
     private final BallotObserver ballots;
 
     private final ReviewReader reviews;
 
-    AttestObserver(Ports ports, AttestorDependencies parts, ReviewReader reviews, Changes changes) {
+    AttestObserver(
+            ApplyRuns applies,
+            RoundDerivation rounds,
+            AttestorDependencies parts,
+            ReviewReader reviews,
+            ChangeLookup changes) {
         this.reviews = reviews;
-        this.ports = ports;
-        this.contextLoader = new ChangeContextLoader(ports);
+
         this.parts = parts;
-        this.applies = new ApplyRuns(ports.runs(), ports.clock(), ports.steady());
-        this.ballots = new BallotObserver(ports, parts, reviews, changes);
+        this.applies = applies;
+        this.ballots = new BallotObserver(rounds, parts, reviews, changes);
     }
 
-    AttestorObservation observe(InfrastructureChange change) {
+    AttestorObservation observe(InfrastructureChange change, Lookups lookups) {
         FlowPhase phase = Phases.stage(change.getStatus() == null ? null : change.getStatus().phase);
         if (phase.isEnd()) {
             reviews.forget(change);
@@ -49,7 +53,7 @@ final class AttestObserver {
             case NEW, PENDING, OPEN, PLANNING, REVIEWED, DRAFTED ->
                 new AttestorObservation.WithoutContext(
                         new AttestSnapshot.Early(
-                                phase, ports.grants().any(change.getMetadata().getUid())),
+                                phase, lookups.grants().any(change.getMetadata().getUid())),
                         change);
             case REFUSED,
                     REJECTED,
@@ -62,9 +66,9 @@ final class AttestObserver {
                     MERGED,
                     SUPERSEDED,
                     EXPIRED ->
-                switch (contextLoader.of(change)) {
+                switch (new ChangeContextLoader(lookups).of(change)) {
                     case ChangeContextLoader.Found.Missing(var why, var next) ->
-                        unverified(change, phase, new UnverifiedSettings(why, next));
+                        unverified(change, lookups, phase, new UnverifiedSettings(why, next));
                     case ChangeContextLoader.Found.Set(var context) -> observe(context);
                 };
         };
@@ -77,12 +81,12 @@ final class AttestObserver {
         if (phase == FlowPhase.REFUSED) {
             return refused(context, round);
         }
-        Optional<InfrastructurePlan> plan = ports.plans().find(context.uid(), round);
+        Optional<InfrastructurePlan> plan = context.lookups().plans().find(context.uid(), round);
         Optional<Long> order = plan.flatMap(it -> context.history().order(context.uid(), round, digest(it)));
         return switch (phase) {
             case AWAITING_APPROVAL, REJECTED -> {
                 boolean granted = phase == FlowPhase.REJECTED
-                        ? ports.grants().any(context.uid())
+                        ? context.lookups().grants().any(context.uid())
                         : order.isPresent() && isGranted(context, round, plan);
                 yield ballots.counting(
                         context,
@@ -113,9 +117,10 @@ final class AttestObserver {
     }
 
     /** A running apply can still be stopped. */
-    private AttestorObservation unverified(InfrastructureChange change, FlowPhase phase, UnverifiedSettings settings) {
+    private AttestorObservation unverified(
+            InfrastructureChange change, Lookups lookups, FlowPhase phase, UnverifiedSettings settings) {
         Optional<ChangeContext> recorded = phase == FlowPhase.APPROVED || phase == FlowPhase.APPLYING
-                ? contextLoader.forStop(change)
+                ? new ChangeContextLoader(lookups).forStop(change)
                 : Optional.empty();
         AttestSnapshot snapshot = new AttestSnapshot.Unverified(
                 phase,
@@ -128,7 +133,7 @@ final class AttestObserver {
     private AttestorObservation refused(ChangeContext context, int round) {
         return new AttestorObservation.WithoutPlan(
                 new AttestSnapshot.Refused(
-                        ports.grants().any(context.uid()),
+                        context.lookups().grants().any(context.uid()),
                         !context.predatesGap() && !context.history().refused(context.uid(), round)),
                 context);
     }
@@ -168,7 +173,7 @@ final class AttestObserver {
                 phase,
                 round,
                 order,
-                ports.grants().any(context.uid()),
+                context.lookups().grants().any(context.uid()),
                 applyRun(context, phase, round, order.isPresent()),
                 context.hasEnded(),
                 mergedSeen,
@@ -182,8 +187,9 @@ final class AttestObserver {
     }
 
     private boolean isGranted(ChangeContext context, int round, Optional<InfrastructurePlan> plan) {
-        return plan.filter(it ->
-                        ports.grants().stands(new Grants.Grant(context.uid(), context.stack(), round, digest(it))))
+        return plan.filter(it -> context.lookups()
+                        .grants()
+                        .stands(new Grants.Grant(context.uid(), context.stack(), round, digest(it))))
                 .isPresent();
     }
 

@@ -25,6 +25,7 @@ import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Role;
+import dev.holdpoint.reconcile.RoleLookups;
 import dev.holdpoint.reconcile.StatusOwner;
 import dev.holdpoint.reconcile.StatusWriter;
 import dev.holdpoint.reconcile.context.ChangeGroup;
@@ -40,6 +41,7 @@ import java.util.function.Consumer;
 
 /** The attestor's reconciler. It trusts nothing that the controller wrote, and neither plans nor applies. */
 final class AttestRole implements Role {
+    private final RoleLookups lookups;
     private final AttestObserver observer;
     private final AttestPerformer performer;
     private final StatusWriter reporter;
@@ -51,6 +53,7 @@ final class AttestRole implements Role {
             LedgerWriter.Parts parts, AttestPerformer performer, StatusWriter reporter, LinePlaces line, Clock clock) {
 
         this.line = line;
+        this.lookups = parts.role().lookups();
         this.observer = parts.observer();
         this.performer = performer;
         this.reporter = reporter;
@@ -69,7 +72,7 @@ final class AttestRole implements Role {
         if (ledger.defers(change)) {
             return Look.waits(RequeueIntervals.IDLE);
         }
-        AttestorObservation seen = observer.observe(change);
+        AttestorObservation seen = observer.observe(change, lookups.cached());
         if (seen instanceof AttestorObservation.WithoutPlan
                 && change.getStatus().phase != Phase.Refused
                 && change.getStatus().plan != null) {
@@ -95,7 +98,7 @@ final class AttestRole implements Role {
     }
 
     private Duration step(InfrastructureChange change) {
-        AttestorObservation seen = observer.observe(change);
+        AttestorObservation seen = observer.observe(change, lookups.fresh());
         FlowDecision<AttestStep> decision = AttestFlow.decide(seen.snapshot());
         return decision.step() instanceof AttestStep.Append append
                 ? ledger.submit(seen.as(InContext.class), append)

@@ -3,10 +3,12 @@ package dev.holdpoint.attestor;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructurePlan;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.ports.run.RunApi;
 import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.ports.state.Plans;
 import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.runs.Assignments;
 import dev.holdpoint.reconcile.runs.RunApiDependencies;
@@ -17,15 +19,15 @@ import java.util.function.Consumer;
 /** Serves assignments to the attestor's own render runs and accepts their results. */
 final class AttestorRunApi implements RunApi {
     private final Plans plans;
-    private final ChangeContextLoader contexts;
+    private final Ports ports;
     private final Changes changes;
     private final RunApiDependencies parts;
     private final RunReports reports;
     private final Consumer<InfrastructureChange> wake;
 
-    AttestorRunApi(Plans plans, ChangeContextLoader contexts, Changes changes, RunApiDependencies parts) {
-        this.plans = plans;
-        this.contexts = contexts;
+    AttestorRunApi(Ports ports, Changes changes, RunApiDependencies parts) {
+        this.plans = ports.plans();
+        this.ports = ports;
         this.changes = changes;
         this.parts = parts;
         this.reports = parts.reports();
@@ -34,8 +36,16 @@ final class AttestorRunApi implements RunApi {
 
     @Override
     public Optional<Assignment> assignment(RunPod pod) {
+        return assignment(pod, ports.settings());
+    }
+
+    @Override
+    public Optional<Assignment> assignment(RunPod pod, SettingsSource settings) {
+
         Optional<InfrastructureChange> change = wanted(pod);
-        if (change.isEmpty() || !(contexts.of(change.get()) instanceof ChangeContextLoader.Found.Set(var context))) {
+        if (change.isEmpty()
+                || !(new ChangeContextLoader(ports.with(settings)).of(change.get())
+                        instanceof ChangeContextLoader.Found.Set(var context))) {
             return Optional.empty();
         }
         return plans.find(context.uid(), pod.round()).map(plan -> {

@@ -29,7 +29,6 @@ import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.RoleDependencies;
 import dev.holdpoint.reconcile.StatusWriter;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
-import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.StackLine;
 import dev.holdpoint.reconcile.edits.IntakeEdits;
 import dev.holdpoint.reconcile.housekeeping.Housekeeping;
@@ -39,6 +38,7 @@ import dev.holdpoint.reconcile.round.EarlierRevisions;
 import dev.holdpoint.reconcile.round.RenderCache;
 import dev.holdpoint.reconcile.round.RoundJudge;
 import dev.holdpoint.reconcile.round.RoundReader;
+import dev.holdpoint.reconcile.runs.ApplyRuns;
 import dev.holdpoint.reconcile.runs.RunApiDependencies;
 import dev.holdpoint.reconcile.runs.RunReports;
 import dev.holdpoint.reconcile.watch.ChangePoller;
@@ -85,8 +85,7 @@ public final class AttestorWiring {
             Optional<BackendDependencies> backends) {
         Ports ports = parts.ports();
         Changes changes = parts.newChanges();
-        ChangeBranch branches =
-                new ChangeBranch(new IntakeEdits(), parts.signatures(), ports.settings(), ports.rounds());
+        ChangeBranch branches = new ChangeBranch(new IntakeEdits(), parts.signatures(), ports.rounds());
         RenderCache renders = new RenderCache();
         RunReports reports = new RunReports();
         RoundReader rounds = new RoundReader(ports, renders);
@@ -103,7 +102,8 @@ public final class AttestorWiring {
                 reports,
                 new RoundJudge(parts.signatures(), new EarlierRevisions(changes)::of),
                 stops);
-        AttestObserver observer = new AttestObserver(ports, shared, reviews, changes);
+        AttestObserver observer = new AttestObserver(
+                new ApplyRuns(ports.clock(), ports.steady()), ports.rounds(), shared, reviews, changes);
         EventRecorder eventRecorder = new EventRecorder(parts.client(), ports.clock(), parts.beside());
 
         StatusWriter reporter = new StatusWriter(parts.client(), ports.clock(), eventRecorder::announce, changes);
@@ -157,11 +157,7 @@ public final class AttestorWiring {
                         this::wake,
                         0),
                 changes);
-        this.desk = new AttestorRunApi(
-                ports.plans(),
-                new ChangeContextLoader(ports),
-                changes,
-                new RunApiDependencies(renders, reports, this::wake));
+        this.desk = new AttestorRunApi(ports, changes, new RunApiDependencies(renders, reports, this::wake));
         SettingsRecorder recorder =
                 new SettingsRecorder(parts.client(), Optional.of(parts.lister()), ports, ledgers, pendingSettings);
         SettingsTask recording = new SettingsTask(

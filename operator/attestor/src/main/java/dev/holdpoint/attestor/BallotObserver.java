@@ -19,9 +19,7 @@ import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.Rejection;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.run.RunKind;
-import dev.holdpoint.reconcile.Changes;
-import dev.holdpoint.reconcile.Ports;
-import dev.holdpoint.reconcile.ReadScope;
+import dev.holdpoint.reconcile.ChangeLookup;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
@@ -32,6 +30,7 @@ import dev.holdpoint.reconcile.round.RoundJudge;
 import dev.holdpoint.reconcile.round.RoundReader;
 import dev.holdpoint.reconcile.runs.RunRoles;
 import dev.holdpoint.review.derive.Preview;
+import dev.holdpoint.review.derive.RoundDerivation;
 import dev.holdpoint.review.derive.RoundSources;
 import java.time.Instant;
 import java.util.List;
@@ -42,24 +41,24 @@ import java.util.function.Function;
 /** Derives a round's review again and counts its approvals, for {@link AttestObserver}. */
 final class BallotObserver {
 
-    private final Ports ports;
     private final AttestorDependencies parts;
     private final ReviewReader reviews;
-    private final Changes changes;
+    private final ChangeLookup changes;
 
     private final EarlierRounds earlier;
 
-    BallotObserver(Ports ports, AttestorDependencies parts, ReviewReader reviews, Changes changes) {
-        this.ports = ports;
+    BallotObserver(RoundDerivation rounds, AttestorDependencies parts, ReviewReader reviews, ChangeLookup changes) {
+
         this.parts = parts;
         this.reviews = reviews;
         this.changes = changes;
 
         this.earlier = new EarlierRounds(
-                ports.rounds(),
-                round -> ports.plans()
+                rounds,
+                (context, round) -> context.lookups()
+                        .plans()
                         .find(round.subject().uid(), round.round())
-                        .map(plan -> () -> ports.plans().bytes(plan)));
+                        .map(plan -> () -> context.lookups().plans().bytes(plan)));
     }
 
     AttestorObservation counting(
@@ -97,7 +96,8 @@ final class BallotObserver {
             ChangeContext context, OpenRound round, InfrastructurePlan plan, ChangeBranch.Standing standing) {
         Run render = parts.reports()
                 .undelivered(
-                        ports.runs()
+                        context.lookups()
+                                .runs()
                                 .find(
                                         RunKind.RENDER,
                                         RunRoles.ATTESTOR,
@@ -105,7 +105,7 @@ final class BallotObserver {
                                         AttestorObservation.roundOf(context.change())),
                         RunKind.RENDER,
                         context.settings().digest(),
-                        ports.clock().instant());
+                        context.lookups().clock().instant());
         reviews.expect(context);
         return new AttestorObservation.Unrendered(
                 new AttestSnapshot.Unrendered(round, render), context, plan, standing);
@@ -120,7 +120,7 @@ final class BallotObserver {
         InfrastructurePlan plan = sources.plan();
         Preview preview = parts.rounds().preview(sources);
         PreviewCheck check = parts.judge().compare(context, standing, plan, preview);
-        Instant now = context.history().timeOfNext(ports.clock().instant());
+        Instant now = context.history().timeOfNext(context.lookups().clock().instant());
         Function<ReviewReader.Reading, RoundJudge.Counted> counting =
                 it -> parts.judge().count(context, standing, sources, preview, it.reviews(), earlier, now);
         Optional<RoundJudge.Counted> idle =
@@ -138,7 +138,7 @@ final class BallotObserver {
                 reading.ifPresent(ReviewReader.Reading::demandComplete);
             }
             // A remembered round can get ledger entries later, so it must rest on a fresh read.
-            if (!ReadScope.isCached()) {
+            if (!context.lookups().isCached()) {
                 earlier.remember(votes.poll());
             }
         }
@@ -163,7 +163,7 @@ final class BallotObserver {
         RoundJudge.Counted votes = outdated.count(
                 reading.reviews(),
                 parts.judge().chain(context),
-                context.history().timeOfNext(ports.clock().instant()));
+                context.history().timeOfNext(context.lookups().clock().instant()));
         AttestSnapshot.Count count = count(context, votes, expected(outdated, votes), outdated.isApprovable());
         return new AttestorObservation.Outdated(new AttestSnapshot.Outdated(round, why, count), context, plan, votes);
     }
@@ -192,7 +192,8 @@ final class BallotObserver {
                         votes.rejections().named(),
                         votes.rejections().any(),
                         approvable,
-                        new LazyFact<>(() -> new LinePlaces(changes, ports.clock()).ahead(context))));
+                        new LazyFact<>(
+                                () -> new LinePlaces(changes, context.lookups().clock()).ahead(context))));
     }
 
     /** @param release whether this reconcile may name the apply pod in the ledger */
@@ -204,7 +205,7 @@ final class BallotObserver {
                         approved,
                         reading.reviews(),
                         earlier,
-                        context.history().timeOfNext(ports.clock().instant()));
+                        context.history().timeOfNext(context.lookups().clock().instant()));
         if (release && unrecorded(context, late).isEmpty()) {
             reading.demandComplete();
             // The apply pod may read no other stack's state, so this is the last comparison.

@@ -19,7 +19,6 @@ import dev.holdpoint.reconcile.MemoryBudget;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Ports;
-import dev.holdpoint.reconcile.ReadScope;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.RoleDependencies;
@@ -102,9 +101,7 @@ final class LedgerWriter {
         this.failures = new StepFailures(role);
         this.pushFailures = new StepFailures(role);
         this.batches = new ChangeBatches(
-                parts.role().batches(),
-                parts.wake(),
-                (ledger, outlines) -> ReadScope.afresh(() -> Changes.listingOnce(() -> write(outlines))));
+                parts.role().batches(), parts.wake(), (ledger, outlines) -> Changes.listingOnce(() -> write(outlines)));
     }
 
     boolean defers(InfrastructureChange change) {
@@ -144,6 +141,8 @@ final class LedgerWriter {
                 .toList();
         Supplier<Repository> refreshed = attempt(() -> parts.readAnew().apply(first.repository(), expected));
         Instant end = ports.steady().instant().plus(LONGEST_BATCH);
+        ChangeContextLoader contexts =
+                new ChangeContextLoader(parts.role().lookups().fresh());
         LedgerBatch batch = new LedgerBatch(parts.ledgers());
         Map<String, Duration> delays = new HashMap<>();
         List<InfrastructureChange> added = new ArrayList<>();
@@ -158,7 +157,7 @@ final class LedgerWriter {
                 Optional<InfrastructureChange> change = current(outline).filter(own::isStill);
                 delays.put(
                         uid(outline),
-                        change.map(it -> failures.isolate(it, () -> step(it, own, refreshed.get(), batch)))
+                        change.map(it -> failures.isolate(it, () -> step(contexts, it, own, refreshed.get(), batch)))
                                 .orElse(RequeueIntervals.AT_ONCE));
                 change.filter(it -> batch.stateOf(uid(it)).isPresent()).ifPresent(added::add);
             }
@@ -179,9 +178,16 @@ final class LedgerWriter {
                 .filter(it -> uid(it).equals(uid(outline)));
     }
 
-    private Duration step(InfrastructureChange change, Due own, Repository refreshed, LedgerBatch batch) {
-        if (!(new ChangeContextLoader(ports).of(change) instanceof ChangeContextLoader.Found.Set(var context))) {
-            return own.step() instanceof AttestStep.RecordStop ? stop(change, batch) : RequeueIntervals.AT_ONCE;
+    private Duration step(
+            ChangeContextLoader contexts,
+            InfrastructureChange change,
+            Due own,
+            Repository refreshed,
+            LedgerBatch batch) {
+        if (!(contexts.of(change) instanceof ChangeContextLoader.Found.Set(var context))) {
+            return own.step() instanceof AttestStep.RecordStop
+                    ? stop(contexts, change, batch)
+                    : RequeueIntervals.AT_ONCE;
         }
         if ((refreshed.isPolled() && !context.repository().equals(refreshed)) || !batch.fits(context)) {
             return RequeueIntervals.AT_ONCE;
@@ -194,9 +200,8 @@ final class LedgerWriter {
     }
 
     /** An apply can be stopped while its settings are not in force. */
-    private Duration stop(InfrastructureChange change, LedgerBatch batch) {
-        return new ChangeContextLoader(ports)
-                .forStop(change)
+    private Duration stop(ChangeContextLoader contexts, InfrastructureChange change, LedgerBatch batch) {
+        return contexts.forStop(change)
                 .filter(batch::fits)
                 .map(context -> {
                     parts.steps().recordStop(batch.after(context), batch);

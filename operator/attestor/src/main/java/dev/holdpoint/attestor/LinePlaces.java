@@ -11,7 +11,7 @@ import dev.holdpoint.core.flow.AttestStep;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.GroupFlow;
 import dev.holdpoint.core.flow.LinePlace;
-import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.ChangeLookup;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
@@ -26,11 +26,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Gives approved changes their place in the line of their stack, and writes it to {@code status.line}. */
-record LinePlaces(Changes changes, Clock clock) {
+record LinePlaces(ChangeLookup changes, Clock clock) {
     /** The first in line, if that comes before this change. A pull request whose applies have begun waits in no line. */
     Optional<String> ahead(ChangeContext context) {
         InfrastructureChange change = context.change();
-        return new StackLine(changes, clock)
+        return new StackLine(context.lookups().changes(changes), clock)
                 .ahead(change, StackLine.placeOf(change).since())
                 .filter(any -> !ChangeGroup.flowOf(context, changes).hasStarted());
     }
@@ -54,7 +54,7 @@ record LinePlaces(Changes changes, Clock clock) {
         LineStatus line = Objects.requireNonNullElseGet(status.line, LineStatus::new);
         Duration grace = line.since != null && next == Actor.HOLDPOINT ? LinePlace.SHORT_DELAY : Duration.ZERO;
         line.approvedAt = Objects.requireNonNullElse(line.approvedAt, now().toString());
-        ChangeGroup group = ChangeGroup.of(context.change(), changes);
+        ChangeGroup group = ChangeGroup.of(context.change(), context.lookups().changes(changes));
         GroupFlow flow = group.flow(context.history(), changes);
         line.since = !flow.takesPlace(context.stack())
                 ? null

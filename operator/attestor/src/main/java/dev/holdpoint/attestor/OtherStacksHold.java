@@ -34,7 +34,7 @@ final class OtherStacksHold implements ApplyHold {
     private final Map<String, HeldElsewhere.PlanReach> ordered = new ConcurrentHashMap<>();
 
     OtherStacksHold(Ports ports, OrderPreviews previews) {
-        this.elsewhere = new HeldElsewhere(ports);
+        this.elsewhere = new HeldElsewhere();
         this.previews = previews;
         this.clock = ports.clock();
     }

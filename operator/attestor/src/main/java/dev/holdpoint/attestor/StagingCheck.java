@@ -12,7 +12,7 @@ import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.flow.StagingGate;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.StackApply;
-import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.ChangeLookup;
 import dev.holdpoint.reconcile.branch.StagingInputs;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.derive.Soak;
@@ -36,7 +36,7 @@ record StagingCheck(Parsed<Comparison> comparison, SortedMap<String, SignedTag> 
     /** @param applies of the staging stack, oldest first */
     record Comparison(StagingInputs inputs, List<StackApply> applies, StagingGate gate) {}
 
-    static StagingCheck of(Rendered seen, Changes changes, Instant now) {
+    static StagingCheck of(Rendered seen, ChangeLookup changes, Instant now) {
         ChangeContext context = seen.context();
         VoteContext poll = seen.votes().poll();
         StagingSkip rule = new StagingSkip(poll, context.settings().roster());
@@ -51,7 +51,7 @@ record StagingCheck(Parsed<Comparison> comparison, SortedMap<String, SignedTag> 
         return new StagingCheck(compare(seen, changes, now), skips, ignored);
     }
 
-    private static Parsed<Comparison> compare(Rendered seen, Changes changes, Instant now) {
+    private static Parsed<Comparison> compare(Rendered seen, ChangeLookup changes, Instant now) {
         ChangeContext context = seen.context();
         StackSpec stack = context.settings().stack().getSpec();
         List<Proven> ledger = context.history().proven();
@@ -64,7 +64,8 @@ record StagingCheck(Parsed<Comparison> comparison, SortedMap<String, SignedTag> 
         applies.replaceAll(it -> it.notBefore(context.history().continuedAt()));
         int unbroken =
                 StackApply.unbroken(context.history(), stack.staging.stack).size();
-        if (!applies.isEmpty() && awaitsMerge(applies.getLast(), changes)) {
+        if (!applies.isEmpty()
+                && awaitsMerge(applies.getLast(), context.lookups().changes(changes))) {
             applies.add(applies.removeLast().unmerged());
         }
         return new Parsed.Ok<>(new Comparison(
@@ -82,7 +83,7 @@ record StagingCheck(Parsed<Comparison> comparison, SortedMap<String, SignedTag> 
      * The ledger records an apply after its merge, and one pull request merges after all its applies. Until then the phase
      * must tell. Only the order's apply pod can write Applied, and the ledger's entry will be made from the same phase.
      */
-    private static boolean awaitsMerge(StackApply apply, Changes changes) {
+    private static boolean awaitsMerge(StackApply apply, ChangeLookup changes) {
         var subject = apply.approved().template().subject();
         return apply.result() == StackApply.Result.RUNNING
                 && changes.find(subject.namespace(), subject.name())

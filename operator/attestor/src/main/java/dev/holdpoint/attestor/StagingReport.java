@@ -11,7 +11,7 @@ import dev.holdpoint.core.ledger.InputVersion;
 import dev.holdpoint.core.ledger.StackApply;
 import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.change.ChangeIds;
-import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.ChangeLookup;
 import dev.holdpoint.reconcile.branch.StagingRemarks;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
@@ -83,7 +83,7 @@ record StagingReport(Rendered seen, StagingCheck check) {
                 : " is applying the shared inputs, in the change " + last.change();
     }
 
-    StagingStatus status(Changes changes) {
+    StagingStatus status(ChangeLookup changes) {
         StagingStatus status = new StagingStatus();
         status.round = seen.round();
         status.stack = stack().staging.stack;
@@ -143,8 +143,9 @@ record StagingReport(Rendered seen, StagingCheck check) {
     }
 
     /** People approve both stacks of one pull request before either is applied. */
-    private Optional<InfrastructureChange> sibling(Changes changes) {
-        return ChangeGroup.of(seen.change(), changes).find(stack().staging.stack);
+    private Optional<InfrastructureChange> sibling(ChangeLookup changes) {
+        return ChangeGroup.of(seen.change(), context().lookups().changes(changes))
+                .find(stack().staging.stack);
     }
 
     private Optional<List<String>> planned(InfrastructureChange change) {

@@ -51,7 +51,9 @@ class AttestObserverTest {
                 new RunReports(),
                 new RoundJudge(OperatorSignatures::good),
                 new StopRequests(Forges.NONE, world.changes(), ShopWorld.CLOCK));
-        return Observers.withoutForge(world, parts).observe(change).snapshot();
+        return Observers.withoutForge(world, parts)
+                .observe(change, world.ports())
+                .snapshot();
     }
 
     private void planMadeAt(String ledgerHead) {

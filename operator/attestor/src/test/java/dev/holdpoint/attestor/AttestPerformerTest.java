@@ -262,7 +262,7 @@ class AttestPerformerTest {
                                 new RunReports(),
                                 new RoundJudge(OperatorSignatures::good),
                                 new StopRequests(Forges.NONE, world.changes(), ShopWorld.CLOCK)))
-                .observe(change);
+                .observe(change, world.ports());
         AttestStep step = AttestFlow.decide(seen.snapshot()).step();
         assertThat(step).isEqualTo(new AttestStep.DropGrant());
         Observers.performer(world, any -> null, List.of()).perform(step, seen);

@@ -7,7 +7,6 @@ import dev.holdpoint.ports.run.RunApi.Delivery;
 import dev.holdpoint.ports.run.RunApi.RunPod;
 import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.reconcile.ShopWorld;
-import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.round.RenderCache;
 import dev.holdpoint.reconcile.runs.RunApiContract;
 import dev.holdpoint.reconcile.runs.RunApiDependencies;
@@ -39,10 +38,7 @@ class AttestorRunApiTest implements RunApiContract {
         world.branch(change);
         plan = world.plan(change, "a plan");
         desk = new AttestorRunApi(
-                world.ports().plans(),
-                new ChangeContextLoader(world.ports()),
-                world.changes(),
-                new RunApiDependencies(renders, new RunReports(), woken -> {}));
+                world.ports(), world.changes(), new RunApiDependencies(renders, new RunReports(), woken -> {}));
     }
 
     @AfterEach

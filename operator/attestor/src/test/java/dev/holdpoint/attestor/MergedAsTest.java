@@ -87,7 +87,7 @@ class MergedAsTest {
                         new RoundJudge(OperatorSignatures::good),
                         new StopRequests(Forges.NONE, world.changes(), ShopWorld.CLOCK)));
         return EndEntries.fact(world.context(change), (AttestSnapshot.Ended)
-                observer.observe(change).snapshot());
+                observer.observe(change, world.ports()).snapshot());
     }
 
     @Test

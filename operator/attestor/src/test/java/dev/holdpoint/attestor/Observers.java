@@ -29,6 +29,7 @@ import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.round.KeptApprovals;
 import dev.holdpoint.reconcile.round.RoundJudge;
 import dev.holdpoint.reconcile.round.RoundRejections;
+import dev.holdpoint.reconcile.runs.ApplyRuns;
 import dev.holdpoint.reconcile.watch.ForgeCheckpoints;
 import dev.holdpoint.review.derive.Derived;
 import dev.holdpoint.review.derive.Preview;
@@ -134,6 +135,11 @@ final class Observers {
     }
 
     static AttestObserver withoutForge(ShopWorld world, AttestorDependencies parts) {
-        return new AttestObserver(world.ports(), parts, reviews(world), world.changes());
+        return new AttestObserver(
+                new ApplyRuns(world.ports().clock(), world.ports().steady()),
+                world.ports().rounds(),
+                parts,
+                reviews(world),
+                world.changes());
     }
 }

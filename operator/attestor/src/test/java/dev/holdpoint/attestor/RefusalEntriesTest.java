@@ -88,7 +88,7 @@ class RefusalEntriesTest {
     private AttestStep reconcile() {
         GitLedger ledger = new GitLedger(repository, world.shop.root(), world.shop.key("attestor"));
         ledger.read(Optional.empty());
-        AttestorObservation seen = Observers.withoutForge(world, null).observe(change);
+        AttestorObservation seen = Observers.withoutForge(world, null).observe(change, world.ports());
         AttestStep step = AttestFlow.decide(seen.snapshot()).step();
         assertThat(Observers.performer(world, any -> ledger, List.of())
                         .perform(step, seen)

@@ -4,8 +4,8 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.Unavailable;
-import dev.holdpoint.reconcile.Changes;
-import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.ChangeLookup;
+import dev.holdpoint.reconcile.Lookups;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import java.util.HashMap;
@@ -20,24 +20,24 @@ import java.util.concurrent.ConcurrentHashMap;
  * costs one fetch, and no change gets a head from before its creation. Thread-safe.
  */
 final class BaseHeads {
-    private final Ports ports;
-    private final Changes changes;
+
+    private final ChangeLookup changes;
     private final Map<String, Burst> byRepository = new ConcurrentHashMap<>();
 
-    BaseHeads(Ports ports, Changes changes) {
-        this.ports = ports;
+    BaseHeads(ChangeLookup changes) {
+
         this.changes = changes;
     }
 
     /** Empty if Git or the settings cannot be read. The change needs a status to report that, and gets its base later. */
-    Optional<String> of(InfrastructureChange change) {
+    Optional<String> of(InfrastructureChange change, Lookups lookups) {
         try {
-            return ports.settings()
+            return lookups.settings()
                     .stack(ChangeGroup.stack(change))
-                    .flatMap(stack -> ports.settings().repository(stack.getSpec().repository))
+                    .flatMap(stack -> lookups.settings().repository(stack.getSpec().repository))
                     .flatMap(repository -> byRepository
                             .computeIfAbsent(repository.getMetadata().getName(), name -> new Burst())
-                            .head(repository, change));
+                            .head(repository, change, lookups));
         } catch (Unavailable | Stalled e) {
             return Optional.empty();
         }
@@ -49,16 +49,16 @@ final class BaseHeads {
         /** False after a failure, which the rest of the burst does not wait for again. */
         private boolean fetched;
 
-        synchronized Optional<String> head(ChangeRepository repository, InfrastructureChange change) {
+        synchronized Optional<String> head(ChangeRepository repository, InfrastructureChange change, Lookups lookups) {
             if (!uids.contains(change.getMetadata().getUid())) {
-                fetch(repository);
+                fetch(repository, lookups);
             }
             return fetched
-                    ? byStack.computeIfAbsent(ChangeGroup.stack(change), any -> verifiedHead(change))
+                    ? byStack.computeIfAbsent(ChangeGroup.stack(change), any -> verifiedHead(change, lookups))
                     : Optional.empty();
         }
 
-        private void fetch(ChangeRepository repository) {
+        private void fetch(ChangeRepository repository, Lookups lookups) {
             fetched = false;
             byStack.clear();
             uids.clear();
@@ -67,13 +67,13 @@ final class BaseHeads {
                     uids.add(other.getMetadata().getUid());
                 }
             });
-            ports.repositories().apply(repository).refresh();
+            lookups.repositories().apply(repository).refresh();
             fetched = true;
         }
 
         /** Only settings that are in force may name the base branch. */
-        private Optional<String> verifiedHead(InfrastructureChange change) {
-            return new ChangeContextLoader(ports).withLastFetch(change)
+        private Optional<String> verifiedHead(InfrastructureChange change, Lookups lookups) {
+            return new ChangeContextLoader(lookups).withLastFetch(change)
                             instanceof ChangeContextLoader.Found.Set(var context)
                     ? context.refs().at(context.baseRef())
                     : Optional.empty();

@@ -11,6 +11,7 @@ import dev.holdpoint.core.flow.DraftState;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.ports.change.ChangeOrigin;
+import dev.holdpoint.reconcile.Lookups;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -21,7 +22,7 @@ import java.util.Optional;
 record CommonFactsObserver(Successions successions) {
 
     /** @param context empty while the change is new or queued, or its settings are not in force */
-    CommonFacts observe(InfrastructureChange change, Optional<ChangeContext> context) {
+    CommonFacts observe(InfrastructureChange change, Lookups lookups, Optional<ChangeContext> context) {
         Optional<ChangeStatus> status = Optional.ofNullable(change.getStatus());
         FlowPhase phase = phase(change);
         boolean observed = status.map(it -> it.observed).orElse(false);
@@ -35,7 +36,7 @@ record CommonFactsObserver(Successions successions) {
                 draft(change),
                 context.map(it -> it.settings().mode()).orElse(observed ? StackMode.OBSERVE : StackMode.ENFORCE),
                 Withdrawals.reason(change),
-                phase == FlowPhase.NEW ? Optional.empty() : successions.supersededBy(change),
+                phase == FlowPhase.NEW ? Optional.empty() : successions.supersededBy(change, lookups),
                 ChangeDeadline.of(change, context),
                 predatesGap,
                 Withdrawals.isMergedByTeam(change)

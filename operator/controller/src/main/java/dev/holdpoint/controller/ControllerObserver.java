@@ -13,8 +13,8 @@ import dev.holdpoint.core.flow.QueueTurn;
 import dev.holdpoint.core.flow.ReplanTurn;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.flow.UnverifiedSettings;
-import dev.holdpoint.reconcile.Changes;
-import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.ChangeLookup;
+import dev.holdpoint.reconcile.Lookups;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.commits.InlineBase;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -30,10 +30,10 @@ import java.util.function.Function;
 
 /** Reads the snapshot of a change's phase, and changes nothing. */
 final class ControllerObserver {
-    private final Ports ports;
+
     private final ControllerDependencies parts;
-    private final Changes changes;
-    private final ChangeContextLoader contexts;
+    private final ChangeLookup changes;
+
     private final BaseHeads baseHeads;
     private final CommonFactsObserver facts;
     private final PlanningObserver planning;
@@ -41,26 +41,25 @@ final class ControllerObserver {
     private final EndObserver ends;
 
     ControllerObserver(
-            Ports ports,
+            ApplyRuns applies,
             ControllerDependencies parts,
-            Changes changes,
+            ChangeLookup changes,
             BiFunction<ChangeContext, Optional<String>, ChangeSplitter.Observation> splits) {
-        ApplyRuns applies = new ApplyRuns(ports.runs(), ports.clock(), ports.steady());
-        this.ports = ports;
+
         this.parts = parts;
         this.changes = changes;
-        this.contexts = new ChangeContextLoader(ports);
-        this.baseHeads = new BaseHeads(ports, changes);
+
+        this.baseHeads = new BaseHeads(changes);
         this.facts = new CommonFactsObserver(parts.successions());
-        this.planning = new PlanningObserver(ports, parts, changes, splits);
+        this.planning = new PlanningObserver(parts, changes, splits);
         this.applying = new ApplyObserver(applies, parts.stackQueue());
-        this.ends = new EndObserver(ports.runs(), applies, parts, changes, splits);
+        this.ends = new EndObserver(applies, parts, changes, splits);
     }
 
-    ControllerObservation observe(InfrastructureChange change) {
+    ControllerObservation observe(InfrastructureChange change, Lookups lookups) {
         FlowPhase phase = CommonFactsObserver.phase(change);
         if (phase == FlowPhase.NEW) {
-            return arrived(change);
+            return arrived(change, lookups);
         }
         boolean unplanned = phase == FlowPhase.PENDING || phase == FlowPhase.OPEN || phase == FlowPhase.PLANNING;
         // A split change may have to withdraw its members, which takes a full observation.
@@ -68,14 +67,14 @@ final class ControllerObserver {
                 unplanned && !ParentChanges.isSplit(change) ? parts.turns().waiting(change) : Optional.empty();
         if (inLine.isPresent()) {
             // Reads neither Git nor settings, so a waiting change takes no CPU from those that have their turn.
-            CommonFacts queued = facts.observe(change, Optional.empty());
+            CommonFacts queued = facts.observe(change, lookups, Optional.empty());
             return withoutRound(new ControllerSnapshot.Queued(queued, inLine.get()), Optional.empty());
         }
-        return switch (contexts.of(change)) {
+        return switch (new ChangeContextLoader(lookups).of(change)) {
             case ChangeContextLoader.Found.Missing(var why, var next) ->
-                withoutRound(unverified(change, new UnverifiedSettings(why, next)), Optional.empty());
+                withoutRound(unverified(change, lookups, new UnverifiedSettings(why, next)), Optional.empty());
             case ChangeContextLoader.Found.Set(var context) ->
-                observe(context, facts.observe(change, Optional.of(context)));
+                observe(context, facts.observe(change, lookups, Optional.of(context)));
         };
     }
 
@@ -113,19 +112,19 @@ final class ControllerObserver {
     }
 
     /** Inline edits that name no commit get the base branch's head now, because it may move while they are queued. */
-    private ControllerObservation arrived(InfrastructureChange change) {
+    private ControllerObservation arrived(InfrastructureChange change, Lookups lookups) {
         QueueTurn turn = parts.turns().turn(change, false);
         boolean needsBase = !(turn instanceof QueueTurn.Outside) && InlineBase.isUnrecorded(change);
         return new ControllerObservation(
-                new ControllerSnapshot.Arrived(facts.observe(change, Optional.empty()), turn),
-                needsBase ? baseHeads.of(change) : Optional.empty(),
+                new ControllerSnapshot.Arrived(facts.observe(change, lookups, Optional.empty()), turn),
+                needsBase ? baseHeads.of(change, lookups) : Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }
 
-    private ControllerSnapshot unverified(InfrastructureChange change, UnverifiedSettings settings) {
-        CommonFacts known = facts.observe(change, Optional.empty());
+    private ControllerSnapshot unverified(InfrastructureChange change, Lookups lookups, UnverifiedSettings settings) {
+        CommonFacts known = facts.observe(change, lookups, Optional.empty());
         return known.phase() == FlowPhase.APPLYING
                 ? new ControllerSnapshot.Applying(known)
                 : new ControllerSnapshot.Unverified(
@@ -165,9 +164,11 @@ final class ControllerObserver {
                 .or(() -> OpenChangeLimit.objection(context, changes))
                 .or(() -> parts.pushes().objection(context))
                 .map(it -> ChangeBranch.Found.only(new SourceStatus.Refused(List.of(it))))
-                .orElseGet(() -> new UploadCheck(ports.stateStore(), ports.rounds())
+                .orElseGet(() -> new UploadCheck(
+                                context.lookups().stateStore(),
+                                context.lookups().rounds())
                         .checked(context, parts.branches().of(context)));
-        return new Round(context, change, branch, ports.plans().find(context.uid(), change.round()));
+        return new Round(context, change, branch, context.lookups().plans().find(context.uid(), change.round()));
     }
 
     private Basis basis(Round round) {
@@ -177,10 +178,10 @@ final class ControllerObserver {
                         round.change().phase(),
                         round.branch(),
                         round.plan(),
-                        ports.clock().instant());
+                        round.context().lookups().clock().instant());
     }
 
     private ReplanTurn replan(Round round) {
-        return parts.stackQueue().replanTurn(round.context().change());
+        return parts.stackQueue().replanTurn(round.context());
     }
 }

@@ -26,6 +26,7 @@ import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Role;
+import dev.holdpoint.reconcile.RoleLookups;
 import dev.holdpoint.reconcile.StatusOwner;
 import dev.holdpoint.reconcile.StatusWriter;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
@@ -49,6 +50,7 @@ final class ControllerRole implements Role {
     private static final Map<WaitReason, Duration> WHILE_BUSY =
             Map.of(WaitReason.CAPACITY, RequeueIntervals.IN_GROUP, WaitReason.WINDOW, RequeueIntervals.BEHIND);
 
+    private final RoleLookups lookups;
     private final ControllerObserver observer;
     private final ControllerPerformer performer;
     private final StatusWriter reporter;
@@ -57,6 +59,7 @@ final class ControllerRole implements Role {
     private final Clock clock;
 
     ControllerRole(
+            RoleLookups lookups,
             ControllerObserver observer,
             ControllerPerformer performer,
             StatusWriter reporter,
@@ -64,6 +67,7 @@ final class ControllerRole implements Role {
             PlanTurns turns,
             Clock clock) {
         this.turns = turns;
+        this.lookups = lookups;
         this.observer = observer;
         this.performer = performer;
         this.reporter = reporter;
@@ -82,7 +86,7 @@ final class ControllerRole implements Role {
             return Look.AFRESH;
         }
         successions.note(change);
-        ControllerObservation seen = observer.observe(change);
+        ControllerObservation seen = observer.observe(change, lookups.cached());
         FlowDecision<Step> decision = Flow.decide(seen.snapshot(), clock.instant());
         if (!(decision.step() instanceof Step.Waiting step) || turns.costsPlace(change, seen.snapshot(), step)) {
             return Look.AFRESH;
@@ -108,7 +112,7 @@ final class ControllerRole implements Role {
 
     private Duration step(InfrastructureChange change) {
         successions.note(change);
-        ControllerObservation seen = observer.observe(change);
+        ControllerObservation seen = observer.observe(change, lookups.fresh());
         Instant now = clock.instant();
         FlowDecision<Step> decision = Flow.decide(seen.snapshot(), now);
         turns.observed(change, seen.snapshot());

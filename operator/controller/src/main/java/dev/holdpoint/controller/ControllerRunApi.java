@@ -10,6 +10,7 @@ import dev.holdpoint.core.approval.SshSigner;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.ports.NotYet;
+import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.ports.run.RunApi;
 import dev.holdpoint.ports.run.RunKind;
@@ -48,7 +49,7 @@ final class ControllerRunApi implements RunApi {
     private final Ports ports;
     private final RunDriver driver;
     private final Changes changes;
-    private final ChangeContextLoader contextLoader;
+
     private final ChangeBranch branches;
     private final SshSigner operator;
     private final RunApiDependencies parts;
@@ -71,7 +72,7 @@ final class ControllerRunApi implements RunApi {
         this.ports = ports;
         this.driver = RunDriver.of(ports);
         this.changes = changes;
-        this.contextLoader = new ChangeContextLoader(ports);
+
         this.branches = branches;
         this.operator = operator;
         this.parts = parts;
@@ -83,6 +84,12 @@ final class ControllerRunApi implements RunApi {
 
     @Override
     public Optional<Assignment> assignment(RunPod pod) {
+        return assignment(pod, ports.settings());
+    }
+
+    @Override
+    public Optional<Assignment> assignment(RunPod pod, SettingsSource settings) {
+
         if (pod.kind() == RunKind.RENDER) {
             // A render pod is started beside its plan pod.
             arrivals.await(pod.changeUid(), () -> wanted(pod).isEmpty() || planned(pod));
@@ -92,7 +99,8 @@ final class ControllerRunApi implements RunApi {
             throw new NotYet("the plan of this round is being made");
         }
         if (change.isEmpty()
-                || !(contextLoader.withLastFetch(change.get()) instanceof ChangeContextLoader.Found.Set(var context))) {
+                || !(new ChangeContextLoader(ports.with(settings)).withLastFetch(change.get())
+                        instanceof ChangeContextLoader.Found.Set(var context))) {
             return Optional.empty();
         }
         if (pod.kind() != RunKind.APPLY && isOfOtherSettings(pod, context)) {

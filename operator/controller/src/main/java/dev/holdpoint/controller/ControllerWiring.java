@@ -32,6 +32,7 @@ import dev.holdpoint.reconcile.housekeeping.OrphanedRunCollector;
 import dev.holdpoint.reconcile.housekeeping.SettingsTask;
 import dev.holdpoint.reconcile.round.RenderCache;
 import dev.holdpoint.reconcile.round.RoundReader;
+import dev.holdpoint.reconcile.runs.ApplyRuns;
 import dev.holdpoint.reconcile.runs.RunApiDependencies;
 import dev.holdpoint.reconcile.runs.RunReports;
 import dev.holdpoint.reconcile.watch.ChangePoller;
@@ -69,8 +70,7 @@ public final class ControllerWiring {
         int starts = Math.max(FEWEST_STARTS, concurrentPlans);
         Ports ports = parts.ports();
         Changes changes = parts.newChanges();
-        ChangeBranch branches =
-                new ChangeBranch(new IntakeEdits(), parts.signatures(), ports.settings(), ports.rounds());
+        ChangeBranch branches = new ChangeBranch(new IntakeEdits(), parts.signatures(), ports.rounds());
         RenderCache renders = new RenderCache();
         RunReports reports = new RunReports();
         Successions successions = new Successions(changes, this::wake);
@@ -81,8 +81,7 @@ public final class ControllerWiring {
                 new RejectedPushes(branches),
                 rounds,
                 reports,
-                new StackQueue(
-                        changes, parts.ports().stateStore(), parts.ports().clock(), starts),
+                new StackQueue(changes, ports.clock(), starts),
                 successions,
                 turns,
                 operator);
@@ -106,7 +105,9 @@ public final class ControllerWiring {
                 this::wakePullRequest);
         ChangeSplitter splitter = pullRequestRole.splitter();
         Role role = new ControllerRole(
-                new ControllerObserver(ports, shared, changes, splitter::observe),
+                parts.lookups(),
+                new ControllerObserver(
+                        new ApplyRuns(ports.clock(), ports.steady()), shared, changes, splitter::observe),
                 new ControllerPerformer(
                         ports.runs(),
                         ports.plans(),

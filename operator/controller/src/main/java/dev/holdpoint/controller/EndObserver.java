@@ -7,8 +7,9 @@ import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunLookup;
 import dev.holdpoint.ports.run.Runs;
-import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.ChangeLookup;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.context.StateView;
@@ -20,14 +21,14 @@ import java.util.function.BiFunction;
 
 /** Reads what is left to merge, record and clean up of a change that has ended, for {@link ControllerObserver}. */
 record EndObserver(
-        Runs runs,
         ApplyRuns applies,
         ControllerDependencies parts,
-        Changes changes,
+        ChangeLookup changes,
         BiFunction<ChangeContext, Optional<String>, ChangeSplitter.Observation> splits) {
 
     ControllerSnapshot observe(ChangeContext context, CommonFacts change) {
         ChangeStatus status = context.change().getStatus();
+        RunLookup runs = context.lookups().runs();
         boolean ended = context.hasEnded();
         // The attestor records an applied change when it has seen the merge: what the base becomes later undoes
         // nothing.
@@ -57,7 +58,9 @@ record EndObserver(
                 CommonFactsObserver.isPullRequestOpen(context),
                 new LazyFact<>(() -> ChangeGroup.flowOf(context, changes)),
                 new LazyFact<>(() -> applies.queuedUntil(
-                        ChangeGroup.of(context.change(), changes).changes())));
+                        runs,
+                        ChangeGroup.of(context.change(), context.lookups().changes(changes))
+                                .changes())));
     }
 
     private static boolean onBase(ChangeContext context, ChangeStatus status) {

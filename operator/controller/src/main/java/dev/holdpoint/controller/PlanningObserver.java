@@ -19,9 +19,8 @@ import dev.holdpoint.core.verdict.Severity;
 import dev.holdpoint.core.verdict.Verdict;
 import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.ports.run.Runs;
-import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.ChangeLookup;
 import dev.holdpoint.reconcile.Phases;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.commits.PreviewCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -39,24 +38,21 @@ import java.util.function.BiFunction;
 
 /** Reads the runs, the verdict and the waits of a change that has no review yet. */
 final class PlanningObserver {
-    private final Ports ports;
+
     private final ControllerDependencies parts;
-    private final Changes changes;
+    private final ChangeLookup changes;
     private final BiFunction<ChangeContext, Optional<String>, ChangeSplitter.Observation> splits;
     private final HeldElsewhere elsewhere;
-    private final WaitingRenders waiting;
 
     PlanningObserver(
-            Ports ports,
             ControllerDependencies parts,
-            Changes changes,
+            ChangeLookup changes,
             BiFunction<ChangeContext, Optional<String>, ChangeSplitter.Observation> splits) {
-        this.ports = ports;
+
         this.parts = parts;
         this.changes = changes;
         this.splits = splits;
-        this.elsewhere = new HeldElsewhere(ports);
-        this.waiting = new WaitingRenders(ports.runs());
+        this.elsewhere = new HeldElsewhere();
     }
 
     ControllerObservation preparing(Round round) {
@@ -87,8 +83,8 @@ final class PlanningObserver {
                 .filter(any -> split.facts().members().get().isEmpty())
                 .<SourceStatus>map(why -> new SourceStatus.Refused(List.of(why)))
                 .orElse(round.branch().source());
-        LazyFact<Optional<CapabilityGate>> gate = new LazyFact<>(() ->
-                CapabilityGate.of(context, branch.orElseThrow(), ports.clock().instant()));
+        LazyFact<Optional<CapabilityGate>> gate = new LazyFact<>(() -> CapabilityGate.of(
+                context, branch.orElseThrow(), context.lookups().clock().instant()));
         QueuePosition stack = StackQueue.forPlan(context);
         ControllerSnapshot snapshot = new ControllerSnapshot.Planning(
                 round.change(),
@@ -105,7 +101,10 @@ final class PlanningObserver {
                 new LazyFact<>(() -> gate.get().filter(CapabilityGate::isClosed).map(CapabilityGate::waiting)),
                 turn(round, stack),
                 new ControllerSnapshot.PlanRuns(
-                        plan, render, new LazyFact<>(() -> waiting.before(context.uid(), job.orElseThrow()))),
+                        plan,
+                        render,
+                        new LazyFact<>(() ->
+                                new WaitingRenders(context.lookups().runs()).before(context.uid(), job.orElseThrow()))),
                 review(round, rendered));
         return round.with(snapshot, Optional.of(new ControllerObservation.Planning(rendered, split, gate)));
     }
@@ -122,7 +121,9 @@ final class PlanningObserver {
     }
 
     private Optional<Runs.Observation> job(Round round, RunKind kind) {
-        return ports.runs()
+        return round.context()
+                .lookups()
+                .runs()
                 .find(
                         kind,
                         RunRoles.OPERATOR,
@@ -140,7 +141,7 @@ final class PlanningObserver {
                         job,
                         kind,
                         round.context().settings().digest(),
-                        ports.clock().instant());
+                        round.context().lookups().clock().instant());
     }
 
     private Optional<Rendered> rendered(Round round, ChangeBranch.Standing branch) {
@@ -209,14 +210,15 @@ final class PlanningObserver {
                 || context.refs().at(context.branchRef()).isPresent()) {
             return List.of();
         }
-        ChangeGroup group = ChangeGroup.of(context.change(), changes);
+        ChangeGroup group = ChangeGroup.of(context.change(), context.lookups().changes(changes));
         return group.stacks().stream()
                 .filter(stack -> !stack.equals(context.stack()))
                 .filter(stack -> group.find(stack)
                         .filter(other -> other.getStatus() != null && other.getStatus().round != null)
                         .filter(other -> other.getStatus().plan != null
                                 || ChangeGroup.progress(other) == GroupMember.Progress.UNPLANNABLE
-                                || ports.plans()
+                                || context.lookups()
+                                        .plans()
                                         .find(other.getMetadata().getUid(), other.getStatus().round)
                                         .isPresent())
                         .isEmpty())

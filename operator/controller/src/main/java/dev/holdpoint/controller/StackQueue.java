@@ -16,8 +16,7 @@ import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.ports.change.ChangeOperation;
-import dev.holdpoint.ports.state.StateStore;
-import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.ChangeLookup;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.context.StackLine;
@@ -44,17 +43,17 @@ final class StackQueue {
     /** An approval that was given just before a change was proposed is counted within this time. */
     private static final Duration TO_COUNT = Duration.ofSeconds(45);
 
-    private final Changes changes;
-    private final StateStore stateStore;
+    private final ChangeLookup changes;
+
     private final Clock clock;
 
     private final int starts;
 
     /** @param starts how many apply pods of one pull request may be starting, or waiting for room */
-    StackQueue(Changes changes, StateStore stateStore, Clock clock, int starts) {
+    StackQueue(ChangeLookup changes, Clock clock, int starts) {
         this.starts = starts;
         this.changes = changes;
-        this.stateStore = stateStore;
+
         this.clock = clock;
     }
 
@@ -75,7 +74,8 @@ final class StackQueue {
             return busy.get();
         }
         // One that stood in front when the state was read may have claimed before the others were looked at.
-        return stateStore
+        return context.lookups()
+                .stateStore()
                 .find(context.stack())
                 .filter(now -> new StateView(now).lastOrder() == state.lastOrder())
                 .<QueuePosition>map(now -> new QueuePosition.Clear())
@@ -96,7 +96,7 @@ final class StackQueue {
     /** The cluster serves waiting pods in turn, so those of a wide pull request must not all queue before everybody else's. */
     private Optional<QueuePosition> behindGroup(ChangeContext context) {
         boolean behind = ChangeGroup.stacksOf(context.change()).size() > starts
-                && ChangeGroup.of(context.change(), changes).toStart().stream()
+                && ChangeGroup.of(context.change(), context.lookups().changes(changes)).toStart().stream()
                                 .map(ChangeGroup::stack)
                                 .takeWhile(stack -> !stack.equals(context.stack()))
                                 .count()
@@ -108,13 +108,14 @@ final class StackQueue {
                 : Optional.empty();
     }
 
-    ReplanTurn replanTurn(InfrastructureChange change) {
+    ReplanTurn replanTurn(ChangeContext context) {
+        InfrastructureChange change = context.change();
         ChangeStatus status = change.getStatus();
         LinePlace place = StackLine.placeOf(change);
         boolean inLine = place.blocks(clock.instant());
         return new ReplanTurn(
                 inLine,
-                new LazyFact<>(() -> new StackLine(changes, clock)
+                new LazyFact<>(() -> new StackLine(context.lookups().changes(changes), clock)
                         .ahead(change, place.since().filter(any -> inLine))),
                 Optional.ofNullable(status.outdatedSince).map(Instant::parse),
                 status.pullRequest != null && status.round.equals(status.pullRequest.replanRound));
@@ -133,7 +134,10 @@ final class StackQueue {
                 .plus(TO_COUNT)
                 .isAfter(clock.instant());
         List<ImportStatus> imports = new ArrayList<>();
-        changes.eachOpen(context.stack(), other -> asImport(other, justProposed).ifPresent(imports::add));
+        context.lookups()
+                .changes(changes)
+                .eachOpen(
+                        context.stack(), other -> asImport(other, justProposed).ifPresent(imports::add));
         return imports.stream()
                 .max(Comparator.comparing(ImportStatus.Running.class::isInstance))
                 .orElseGet(() -> new ImportStatus.Missing(
@@ -177,7 +181,7 @@ final class StackQueue {
     private Optional<QueuePosition> inFront(ChangeContext context) {
         long mine = context.change().getStatus().approval.order;
         NavigableMap<Long, String> earlier = new TreeMap<>();
-        changes.eachOpen(context.stack(), other -> {
+        context.lookups().changes(changes).eachOpen(context.stack(), other -> {
             if (other.getStatus() != null) {
                 order(context, other)
                         .filter(order -> order < mine)

@@ -3,7 +3,9 @@ package dev.holdpoint.controller;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.change.ChangeId;
 import dev.holdpoint.ports.change.ChangeIds;
+import dev.holdpoint.reconcile.ChangeLookup;
 import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.Lookups;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -43,18 +45,21 @@ final class Successions {
     }
 
     /** A newer change by the same requester on the same stack that names this one. */
-    Optional<String> supersededBy(InfrastructureChange change) {
-        return successor(change).map(ChangeIds::of).map(ChangeId::toString);
+    Optional<String> supersededBy(InfrastructureChange change, Lookups lookups) {
+        return successor(change, lookups.changes(changes)).map(ChangeIds::of).map(ChangeId::toString);
     }
 
     /** The same as an object. */
     Optional<InfrastructureChange> successor(InfrastructureChange change) {
+        return successor(change, changes);
+    }
+
+    private Optional<InfrastructureChange> successor(InfrastructureChange change, ChangeLookup all) {
         String namespace = change.getMetadata().getNamespace();
         String name = change.getMetadata().getName();
         Set<String> noted = newer.getOrDefault(new ChangeId(namespace, name), Set.of());
         for (String other : new TreeSet<>(noted)) {
-            Optional<InfrastructureChange> found =
-                    changes.find(namespace, other).filter(it -> takesThePlaceOf(it, change));
+            Optional<InfrastructureChange> found = all.find(namespace, other).filter(it -> takesThePlaceOf(it, change));
             if (found.isPresent()) {
                 return found;
             }

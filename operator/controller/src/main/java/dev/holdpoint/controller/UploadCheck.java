@@ -5,7 +5,7 @@ import dev.holdpoint.api.StateSource;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.ports.state.StateStore;
+import dev.holdpoint.ports.state.StateLookup;
 import dev.holdpoint.reconcile.Caches;
 import dev.holdpoint.reconcile.branch.ChangeBranch;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -21,14 +21,14 @@ import java.util.Optional;
 final class UploadCheck {
     private static final int MAX_CACHED = 1000;
 
-    private final StateStore stateStore;
+    private final StateLookup stateStore;
     private final RoundDerivation rounds;
 
     /** By change UID. Both the spec and the Secrets are immutable, so an upload that was read once need not be read again. */
     private final Cache<String, Optional<String>> problems =
             Caches.ofSize(MAX_CACHED).build();
 
-    UploadCheck(StateStore stateStore, RoundDerivation rounds) {
+    UploadCheck(StateLookup stateStore, RoundDerivation rounds) {
         this.stateStore = stateStore;
         this.rounds = rounds;
     }

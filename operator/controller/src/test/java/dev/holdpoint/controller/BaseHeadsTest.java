@@ -38,6 +38,7 @@ class BaseHeadsTest {
     private ShopWorld world;
     private Repository git;
     private InfrastructureChange template;
+    private Ports ports;
     private BaseHeads heads;
 
     @BeforeEach
@@ -60,23 +61,22 @@ class BaseHeadsTest {
         Ports shop = world.ports();
         LedgerReader ledger = new GitLedgerReader(
                 git, world.shop.root(), Optional.of(world.shop.key("attestor").key()));
-        heads = new BaseHeads(
-                new Ports(
-                        shop.settings(),
-                        shop.settingsVerifier(),
-                        any -> counting,
-                        any -> ledger,
-                        shop.plans(),
-                        shop.grants(),
-                        shop.runs(),
-                        shop.stateStore(),
-                        shop.rounds(),
-                        shop.clock(),
-                        shop.steady(),
-                        shop.admissionHealth(),
-                        shop.secrets(),
-                        shop.modules()),
-                world.changes());
+        ports = new Ports(
+                shop.settings(),
+                shop.settingsVerifier(),
+                any -> counting,
+                any -> ledger,
+                shop.plans(),
+                shop.grants(),
+                shop.runs(),
+                shop.stateStore(),
+                shop.rounds(),
+                shop.clock(),
+                shop.steady(),
+                shop.admissionHealth(),
+                shop.secrets(),
+                shop.modules());
+        heads = new BaseHeads(world.changes());
     }
 
     @AfterEach
@@ -106,7 +106,7 @@ class BaseHeadsTest {
 
         try (ExecutorService workers = Executors.newFixedThreadPool(4)) {
             var reads = burst.stream()
-                    .map(change -> CompletableFuture.supplyAsync(() -> heads.of(change), workers))
+                    .map(change -> CompletableFuture.supplyAsync(() -> heads.of(change, ports), workers))
                     .toList();
             assertThat(reads.stream().map(CompletableFuture::join)).containsOnly(main());
         }
@@ -115,12 +115,14 @@ class BaseHeadsTest {
 
     @Test
     void a_change_that_arrives_after_the_fetch_gets_the_commit_that_was_pushed_before_it() {
-        Optional<String> before = heads.of(arrive("first", 1).getFirst());
+        Optional<String> before = heads.of(arrive("first", 1).getFirst(), ports);
         Processes.must(world.clone, "sh", "-c", "echo more >>other/README");
         world.commit("ada", "More");
         Processes.must(world.clone, "git", "push", "-q", "origin", "HEAD:main");
 
-        assertThat(heads.of(arrive("second", 1).getFirst())).isEqualTo(main()).isNotEqualTo(before);
+        assertThat(heads.of(arrive("second", 1).getFirst(), ports))
+                .isEqualTo(main())
+                .isNotEqualTo(before);
         assertThat(fetches).hasValue(2);
     }
 
@@ -129,10 +131,11 @@ class BaseHeadsTest {
         git.fetch();
         down.set(true);
 
-        assertThat(arrive("burst", 3).stream().map(heads::of)).containsOnly(Optional.empty());
+        assertThat(arrive("burst", 3).stream().map(change -> heads.of(change, ports)))
+                .containsOnly(Optional.empty());
         assertThat(fetches).hasValue(1);
 
         down.set(false);
-        assertThat(heads.of(arrive("later", 1).getFirst())).isEqualTo(main());
+        assertThat(heads.of(arrive("later", 1).getFirst(), ports)).isEqualTo(main());
     }
 }

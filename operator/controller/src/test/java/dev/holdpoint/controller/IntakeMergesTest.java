@@ -65,7 +65,8 @@ class IntakeMergesTest {
                     there.ledger(),
                     there.history(),
                     there.state(),
-                    ModuleAccess.NONE);
+                    ModuleAccess.NONE,
+                    there.lookups());
             return new IntakeMerges(new IntakeEdits(), world.shop.key("ada"), ShopWorld.CLOCK).merge(context);
         }
     }

@@ -22,6 +22,7 @@ import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.round.RenderCache;
 import dev.holdpoint.reconcile.round.RoundReader;
+import dev.holdpoint.reconcile.runs.ApplyRuns;
 import dev.holdpoint.reconcile.runs.RunReports;
 import dev.holdpoint.testing.Shop;
 import java.nio.file.Path;
@@ -63,11 +64,7 @@ class PlanningChangeTest {
                 new RejectedPushes(world.branches()),
                 new RoundReader(world.ports(), new RenderCache()),
                 new RunReports(),
-                new StackQueue(
-                        world.changes(),
-                        world.ports().stateStore(),
-                        world.ports().clock(),
-                        3),
+                new StackQueue(world.changes(), world.ports().clock(), 3),
                 new Successions(new Changes(world.kube.client()), (namespace, name) -> {}),
                 new PlanTurns(
                         1,
@@ -76,11 +73,11 @@ class PlanningChangeTest {
                         world.ports().clock()),
                 world.shop.key("ada"));
         return (ControllerSnapshot.Planning) new ControllerObserver(
-                        world.ports(),
+                        new ApplyRuns(world.ports().clock(), world.ports().steady()),
                         parts,
                         new Changes(world.kube.client()),
                         (context, commit) -> ChangeSplitter.Observation.NONE)
-                .observe(change)
+                .observe(change, world.ports())
                 .snapshot();
     }
 

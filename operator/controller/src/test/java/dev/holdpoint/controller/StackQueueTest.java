@@ -79,12 +79,7 @@ class StackQueueTest {
     }
 
     private QueuePosition lane(ChangeContext seen) {
-        return new StackQueue(
-                        world.changes(),
-                        world.ports().stateStore(),
-                        world.ports().clock(),
-                        3)
-                .forApply(seen);
+        return new StackQueue(world.changes(), world.ports().clock(), 3).forApply(seen);
     }
 
     private void isBusy(String why, String blocker) {

@@ -60,31 +60,33 @@ class SuccessionsTest {
     void an_older_change_takes_no_place_of_a_younger_one() {
         made = Shop.NOW.minusSeconds(1);
         successions.note(newer(Shop.AGENT, Shop.STACK));
-        assertThat(successions.supersededBy(older)).isEmpty();
+        assertThat(successions.supersededBy(older, world.ports())).isEmpty();
     }
 
     @Test
     void a_newer_change_wakes_the_older_one_once_and_takes_its_place() {
         InfrastructureChange newer = newer(Shop.AGENT, Shop.STACK);
-        assertThat(successions.supersededBy(older)).as("before anybody looked").isEmpty();
+        assertThat(successions.supersededBy(older, world.ports()))
+                .as("before anybody looked")
+                .isEmpty();
         successions.note(newer);
         successions.note(newer);
 
         assertThat(woken).containsExactly("agents/more-memory");
-        assertThat(successions.supersededBy(older)).hasValue("agents/better");
-        assertThat(successions.supersededBy(newer)).isEmpty();
+        assertThat(successions.supersededBy(older, world.ports())).hasValue("agents/better");
+        assertThat(successions.supersededBy(newer, world.ports())).isEmpty();
     }
 
     @Test
     void another_agents_change_takes_no_place() {
         successions.note(newer("system:serviceaccount:agents:other", Shop.STACK));
-        assertThat(successions.supersededBy(older)).isEmpty();
+        assertThat(successions.supersededBy(older, world.ports())).isEmpty();
     }
 
     @Test
     void a_change_on_another_stack_takes_no_place() {
         successions.note(newer(Shop.AGENT, "network"));
-        assertThat(successions.supersededBy(older)).isEmpty();
+        assertThat(successions.supersededBy(older, world.ports())).isEmpty();
     }
 
     @Test
@@ -92,7 +94,7 @@ class SuccessionsTest {
         InfrastructureChange newer = newer(Shop.AGENT, Shop.STACK);
         successions.note(newer);
         world.kube.client().resource(newer).delete();
-        assertThat(successions.supersededBy(older)).isEmpty();
+        assertThat(successions.supersededBy(older, world.ports())).isEmpty();
     }
 
     @Test

@@ -3,6 +3,8 @@ package dev.holdpoint.reconcile;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.Unavailable;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.config.informer.Informer;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -164,31 +166,34 @@ public final class ChangeReconciler implements Reconciler<InfrastructureChange> 
 
     /** Reads the change, takes its next step, and returns the delay until the one after that. */
     public Duration step(InfrastructureChange cached) {
-        return ReadScope.afresh(() -> next(cached));
-    }
-
-    private Duration next(InfrastructureChange cached) {
         boolean wasOver = atRest.has(cached);
         // If this attempt fails, the next one must not be skipped.
         atRest.saw(cached, RequeueIntervals.AGAIN);
         // No wake follows once a change is over, so only the API server's facts may say that first.
-        Optional<Duration> wait = changes.keepsCopies() && !failures.isBackingOff(cached)
-                ? look(cached).filter(delay -> wasOver || !delay.equals(RequeueIntervals.OVER))
-                : Optional.empty();
+        Optional<Duration> wait = changes.fromCopies()
+                .filter(any -> !failures.isBackingOff(cached))
+                .flatMap(copies -> look(copies, cached))
+                .filter(delay -> wasOver || !delay.equals(RequeueIntervals.OVER));
         wait.ifPresent(delay -> atRest.saw(cached, delay));
         return wait.orElseGet(() -> afresh(cached));
     }
 
-    /** Empty unless the change only waits. A failure is left to the fresh read, which reports it if it is real. */
-    private Optional<Duration> look(InfrastructureChange cached) {
+    /** Empty unless the change only waits. An expected failure is left to the fresh read, which reports it if it is real. */
+    private Optional<Duration> look(CachedChanges copies, InfrastructureChange cached) {
         try {
-            if (ReadScope.cached(() -> changes.whole(cached).map(role::look).orElse(Look.AFRESH))
+            if (copies.whole(cached).map(role::look).orElse(Look.AFRESH)
                     instanceof Look.Waits(var delay, var rewording)) {
                 rewording.ifPresent(StatusWriter.Rewording::write);
                 return Optional.of(delay);
             }
-        } catch (RuntimeException | StackOverflowError e) {
+        } catch (Unavailable | Stalled | KubernetesClientException | StackOverflowError e) {
             LOG.debug("role={} change={} is read afresh", role.name(), StepFailures.nameOf(cached), e);
+        } catch (RuntimeException e) {
+            LOG.error(
+                    "role={} change={} bug in a look at cached facts; it is read afresh",
+                    role.name(),
+                    StepFailures.nameOf(cached),
+                    e);
         }
         return Optional.empty();
     }

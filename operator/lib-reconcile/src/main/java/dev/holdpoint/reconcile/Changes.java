@@ -9,7 +9,6 @@ import io.fabric8.kubernetes.api.model.ListOptions;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,12 +19,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Reads changes from the API server. In a cached {@link ReadScope}, they come from {@link ChangeCopies}. */
-public final class Changes {
+/** Reads changes from the API server.  */
+public final class Changes implements ChangeLookup {
     private static final int MAX_CACHED = 1000;
     private static final ThreadLocal<Map<List<String>, List<InfrastructureChange>>> LISTED = new ThreadLocal<>();
 
@@ -56,24 +56,23 @@ public final class Changes {
 
     /** Replaces the status of exactly this resource version. */
     public void updateStatus(InfrastructureChange change) {
-        ReadScope.requireFresh();
+
         place(client.resource(change).updateStatus());
     }
 
-    boolean keepsCopies() {
-        return copies.isPresent();
+    /** Empty in a process without informers. */
+    Optional<CachedChanges> fromCopies() {
+        return copies.map(it -> new CachedChanges(this, it));
     }
 
-    /** The whole change of an outline. In a cached scope it may be as old as the outline. */
+    @Override
+    public ChangeLookup cached() {
+        return fromCopies().<ChangeLookup>map(it -> it).orElse(this);
+    }
+
+    /** The whole change of an outline. */
     Optional<InfrastructureChange> whole(InfrastructureChange outline) {
-        return copy(outline)
-                .or(() -> read(
-                        outline.getMetadata().getNamespace(),
-                        outline.getMetadata().getName()));
-    }
-
-    private Optional<InfrastructureChange> copy(InfrastructureChange outline) {
-        return copies.filter(any -> ReadScope.isCached()).flatMap(it -> it.of(outline));
+        return find(outline.getMetadata().getNamespace(), outline.getMetadata().getName());
     }
 
     /**
@@ -88,7 +87,7 @@ public final class Changes {
         unstored.remove(uid);
     }
 
-    /** Every change with at least its stack, phase and next actor. Sends no request once there is an informer. */
+    @Override
     public void eachOutline(Consumer<InfrastructureChange> look) {
         index.ifPresentOrElse(outlines -> outlines.get().forEach(look), () -> each(look));
     }
@@ -98,14 +97,21 @@ public final class Changes {
         index = Optional.of(outlines);
     }
 
-    /** Each change of a stack that has not ended, as it is now. A change that was created just now may be missing. */
+    @Override
     public void eachOpen(String stack, Consumer<InfrastructureChange> look) {
+        eachOpen(stack, this::whole, look);
+    }
+
+    void eachOpen(
+            String stack,
+            Function<InfrastructureChange, Optional<InfrastructureChange>> whole,
+            Consumer<InfrastructureChange> look) {
         Predicate<InfrastructureChange> open = change -> change.getSpec().stacks.contains(stack)
                 && !ChangeObservation.of(change).hasEnded();
         index.ifPresentOrElse(
                 outlines -> outlines.get()
                         .filter(open)
-                        .flatMap(it -> whole(it).stream())
+                        .flatMap(it -> whole.apply(it).stream())
                         .filter(open)
                         .forEach(look),
                 () -> each(change -> {
@@ -128,27 +134,12 @@ public final class Changes {
         return absent;
     }
 
-    private Stream<InfrastructureChange> outlines() {
+    Stream<InfrastructureChange> outlines() {
         return index.map(Supplier::get).orElseGet(Stream::empty);
     }
 
-    /** Empty when there is none of this name. */
+    @Override
     public Optional<InfrastructureChange> find(String namespace, String name) {
-        return cachedOutlines(namespace)
-                .filter(it -> name.equals(it.getMetadata().getName()))
-                .findAny()
-                .flatMap(this::copy)
-                .or(() -> read(namespace, name));
-    }
-
-    /** Empty outside a cached scope. */
-    private Stream<InfrastructureChange> cachedOutlines(String namespace) {
-        return ReadScope.isCached()
-                ? outlines().filter(it -> namespace.equals(it.getMetadata().getNamespace()))
-                : Stream.empty();
-    }
-
-    private Optional<InfrastructureChange> read(String namespace, String name) {
         Optional<InfrastructureChange> found = Optional.ofNullable(client.resources(InfrastructureChange.class)
                 .inNamespace(namespace)
                 .withName(name)
@@ -166,21 +157,8 @@ public final class Changes {
                 look);
     }
 
-    /** The changes in a change's namespace that have the same value of a label. */
-    public List<InfrastructureChange> withSameLabel(InfrastructureChange change, String label) {
-        String value = change.getMetadata().getLabels().get(label);
-        return value == null ? List.of(change) : labelled(change.getMetadata().getNamespace(), label, value);
-    }
-
+    @Override
     public List<InfrastructureChange> labelled(String namespace, String label, String value) {
-        List<Optional<InfrastructureChange>> cached = cachedOutlines(namespace)
-                .filter(it -> value.equals(it.getMetadata().getLabels().get(label)))
-                .sorted(Comparator.comparing(it -> it.getMetadata().getName()))
-                .map(this::copy)
-                .toList();
-        if (!cached.isEmpty() && cached.stream().allMatch(Optional::isPresent)) {
-            return cached.stream().map(Optional::orElseThrow).toList();
-        }
         List<InfrastructureChange> listed = Objects.requireNonNullElseGet(
                         LISTED.get(), HashMap<List<String>, List<InfrastructureChange>>::new)
                 .computeIfAbsent(

@@ -41,7 +41,13 @@ public record Ports(
         Clock steady,
         AdmissionHealth admissionHealth,
         SecretStore secrets,
-        Optional<ModuleDownloader> modules) {
+        Optional<ModuleDownloader> modules)
+        implements Lookups {
+
+    @Override
+    public boolean isCached() {
+        return false;
+    }
 
     /** The same for a role that downloads modules. */
     public Ports with(ModuleDownloader downloader) {
@@ -71,6 +77,24 @@ public record Ports(
                 ledgers,
                 plans,
                 grants,
+                runs,
+                stateStore,
+                rounds,
+                clock,
+                steady,
+                admissionHealth,
+                secrets,
+                modules);
+    }
+
+    Ports with(Grants others) {
+        return new Ports(
+                settings,
+                settingsVerifier,
+                repositories,
+                ledgers,
+                plans,
+                others,
                 runs,
                 stateStore,
                 rounds,

@@ -11,7 +11,7 @@ public interface Role {
     /** The word in logs. */
     String name();
 
-    /** Decides on cached facts whether the change only waits. It performs no step. */
+    /** Decides on {@link RoleLookups#cached} facts whether the change only waits. It performs no step. */
     default Look look(InfrastructureChange change) {
         return Look.AFRESH;
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.Executor;
  * @param watchInterval how often Git is polled
  * @param beside runs background tasks that no reconcile waits for, one at a time
  * @param lister what periodic tasks read settings and states from
- * @param informed whether reconciles take a {@link Look} before they read the API server
+ * @param lookups with informers, reconciles take a {@link Look} before they read the API server
  */
 public record RoleDependencies(
         KubernetesClient client,
@@ -24,7 +24,7 @@ public record RoleDependencies(
         Forges forges,
         Lister lister,
         BatchRunner batches,
-        boolean informed) {
+        RoleLookups lookups) {
     /** For a process that has no threads for batches, and no informers. */
     public RoleDependencies(
             KubernetesClient client,
@@ -34,31 +34,32 @@ public record RoleDependencies(
             Executor beside,
             Forges forges,
             Lister lister) {
-        this(client, ports, signatures, watchInterval, beside, forges, lister, BatchRunner.INLINE, false);
-    }
-
-    public RoleDependencies with(BatchRunner runner) {
-        return new RoleDependencies(client, ports, signatures, watchInterval, beside, forges, lister, runner, informed);
-    }
-
-    /** The same parts with these forges. */
-    public RoleDependencies with(Forges others) {
-        return new RoleDependencies(
-                client, ports, signatures, watchInterval, beside, others, lister, batches, informed);
-    }
-
-    /** The same parts for a role that waits on these informers. */
-    public RoleDependencies withInformers(Lister objects, RunLookup runs) {
-        return new RoleDependencies(
+        this(
                 client,
-                ScopedPorts.of(ports, client, objects, runs),
+                ports,
                 signatures,
                 watchInterval,
                 beside,
                 forges,
-                objects,
-                batches,
-                true);
+                lister,
+                BatchRunner.INLINE,
+                RoleLookups.uncached(ports));
+    }
+
+    public RoleDependencies with(BatchRunner runner) {
+        return new RoleDependencies(client, ports, signatures, watchInterval, beside, forges, lister, runner, lookups);
+    }
+
+    /** The same parts with these forges. */
+    public RoleDependencies with(Forges others) {
+        return new RoleDependencies(client, ports, signatures, watchInterval, beside, others, lister, batches, lookups);
+    }
+
+    /** The same parts for a role that waits on these informers. */
+    public RoleDependencies withInformers(Lister objects, RunLookup runs) {
+        InformedLookups informed = new InformedLookups(ports, client, objects, runs);
+        return new RoleDependencies(
+                client, informed.ports(), signatures, watchInterval, beside, forges, objects, batches, informed);
     }
 
     /** A new reader for the role's changes. */
@@ -66,6 +67,6 @@ public record RoleDependencies(
         return new Changes(
                 client,
                 Optional.of(new ChangeCopies(client.getKubernetesSerialization()))
-                        .filter(any -> informed));
+                        .filter(any -> lookups instanceof InformedLookups));
     }
 }

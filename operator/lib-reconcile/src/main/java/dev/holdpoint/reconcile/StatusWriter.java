@@ -103,7 +103,7 @@ public final class StatusWriter {
 
     /** Writes the status if the edit changes it. Returns true when something was written. */
     public boolean report(InfrastructureChange seen, Hold hold, Consumer<ChangeStatus> edit) {
-        Optional<InfrastructureChange> edited = edited(seen, hold, edit);
+        Optional<InfrastructureChange> edited = edited(seen, hold, edit, changes);
         edited.ifPresent(copy -> write(seen, copy));
         return edited.isPresent();
     }
@@ -125,7 +125,7 @@ public final class StatusWriter {
 
     /** The counterpart of {@link #report} for cached facts. It asks for a fresh read if the edit is more than a {@link Rewording}. */
     public Look waits(InfrastructureChange seen, Hold hold, Consumer<ChangeStatus> edit, Duration delay) {
-        Optional<InfrastructureChange> edited = edited(seen, hold, edit);
+        Optional<InfrastructureChange> edited = edited(seen, hold, edit, changes.cached());
         return edited.filter(copy -> !Actor.HOLDPOINT.word().equals(copy.getStatus().nextActor)
                                 || !withoutWords(copy).equals(withoutWords(seen)))
                         .isPresent()
@@ -143,7 +143,8 @@ public final class StatusWriter {
     }
 
     /** Empty if the status stays as it is. */
-    private Optional<InfrastructureChange> edited(InfrastructureChange seen, Hold hold, Consumer<ChangeStatus> edit) {
+    private Optional<InfrastructureChange> edited(
+            InfrastructureChange seen, Hold hold, Consumer<ChangeStatus> edit, ChangeLookup others) {
         String message = hold.because();
         InfrastructureChange copy = json.clone(seen);
         ChangeStatus status = copy.getStatus() == null ? new ChangeStatus() : copy.getStatus();
@@ -170,7 +171,7 @@ public final class StatusWriter {
         status.message = Excerpt.marked(message + problem, MAX_MESSAGE);
         status.nextActor = next.word();
         status.waiting = WaitStatuses.write(
-                        linked(hold.cause(), ChangeProgress.of(seen).cause()))
+                        linked(hold.cause(), ChangeProgress.of(seen).cause(), others))
                 .orElse(null);
         status.observedGeneration = seen.getMetadata().getGeneration();
         status.stack = seen.getSpec().stacks.getFirst();
@@ -197,17 +198,17 @@ public final class StatusWriter {
     }
 
     /** Adds the pull request of the change that goes first. */
-    private WaitCause linked(WaitCause cause, WaitCause before) {
+    private static WaitCause linked(WaitCause cause, WaitCause before, ChangeLookup others) {
         return cause.at(cause.url()
                 .or(() -> cause.blocker()
                         .flatMap(id -> before.url()
                                 .filter(any -> before.blocker().equals(cause.blocker()))
-                                .or(() -> pullRequestOf(id)))));
+                                .or(() -> pullRequestOf(id, others)))));
     }
 
-    private Optional<String> pullRequestOf(String change) {
+    private static Optional<String> pullRequestOf(String change, ChangeLookup others) {
         return ChangeId.parse(change)
-                .flatMap(id -> changes.find(id.namespace(), id.name()))
+                .flatMap(id -> others.find(id.namespace(), id.name()))
                 .map(InfrastructureChange::getStatus)
                 .map(status -> status.pullRequest)
                 .map(pull -> pull.url);

@@ -9,11 +9,14 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.Hold;
 import dev.holdpoint.core.flow.WaitReason;
+import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.ports.run.Grants;
-import dev.holdpoint.ports.state.StateStore;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.testing.Shop;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class LookTest {
     private ShopWorld world;
-    private Ports ports;
+    private RoleLookups lookups;
     private Changes changes;
     private StatusWriter writer;
     private InfrastructureChange stored;
@@ -53,7 +56,7 @@ class LookTest {
                         Forges.NONE,
                         lister)
                 .withInformers(lister, world.runs);
-        ports = parts.ports();
+        lookups = parts.lookups();
         changes = parts.newChanges();
         writer = new StatusWriter(world.kube.client(), ShopWorld.CLOCK, (before, after) -> {}, changes);
         writer.report(world.change(Phase.Planning), Actor.HOLDPOINT, "planning", status -> {});
@@ -131,23 +134,36 @@ class LookTest {
     }
 
     @Test
-    void an_effect_that_a_look_attempts_is_not_carried_out() {
-        List<Consumer<InfrastructureChange>> effects = List.of(
-                change -> ports.grants().write(new Grants.Grant(ShopWorld.UID, Shop.STACK, 1, Sha256.of(new byte[0]))),
-                change -> ports.stateStore()
-                        .claim(
-                                ports.stateStore().find(Shop.STACK).orElseThrow(),
-                                new StateStore.Claim("a-pod", 1, "agents/more-memory")),
-                change -> ports.runs().discard(ShopWorld.UID),
-                change -> writer.report(change, Actor.HOLDPOINT, "done", status -> status.phase = Phase.Applied));
+    void a_bug_in_a_look_is_logged_as_an_error_and_an_outage_is_not() {
+        assertThat(logOfFailedLook(new Unavailable("Git does not answer"))).doesNotContain("ERROR");
+        assertThat(logOfFailedLook(new IllegalStateException("a planted bug")))
+                .contains("ERROR", "agents/more-memory", "a planted bug");
+        assertThat(freshSteps).isEqualTo(2);
+    }
 
-        effects.forEach(effect -> step(change -> {
-            effect.accept(change);
-            return Look.waits(RequeueIntervals.IDLE);
-        }));
+    private String logOfFailedLook(RuntimeException failure) {
+        PrintStream before = System.err;
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+        try {
+            step(change -> {
+                throw failure;
+            });
+        } finally {
+            System.setErr(before);
+        }
+        return log.toString(StandardCharsets.UTF_8);
+    }
 
-        assertThat(world.kube.writes()).isEmpty();
-        assertThat(freshSteps).isEqualTo(effects.size());
+    @Test
+    void a_look_knows_the_grants_that_steps_wrote_without_a_request() {
+        lookups.fresh().grants().write(new Grants.Grant(ShopWorld.UID, Shop.STACK, 1, Sha256.of(new byte[0])));
+        requests.clear();
+        assertThat(lookups.cached().grants().any(ShopWorld.UID)).isTrue();
+        assertThat(requests).isEmpty();
+
+        lookups.fresh().grants().drop(ShopWorld.UID);
+        assertThat(lookups.cached().grants().any(ShopWorld.UID)).isFalse();
     }
 
     @Test
@@ -163,6 +179,7 @@ class LookTest {
     @Test
     void each_step_of_a_reconcile_reads_the_settings_again() {
         ChangeReconciler reconciler = reconciler(any -> Look.AFRESH, () -> {
+            Ports ports = lookups.fresh();
             ports.settings().stack(Shop.STACK);
             ports.settings().stack(Shop.STACK);
             return freshSteps < 3 ? RequeueIntervals.AT_ONCE : RequeueIntervals.IDLE;
@@ -178,13 +195,15 @@ class LookTest {
     @Test
     void only_a_look_finds_another_change_without_a_request() {
         changes.useIndex(() -> Stream.of(PrunedItemStore.of(stored)));
-        step(change -> Look.waits(changes.find("agents", "more-memory")
+        step(change -> Look.waits(lookups.cached()
+                .changes(changes)
+                .find("agents", "more-memory")
                 .map(any -> RequeueIntervals.IDLE)
                 .orElseThrow()));
         assertThat(requests).isEmpty();
         assertThat(freshSteps).isZero();
 
-        changes.find("agents", "more-memory");
+        lookups.fresh().changes(changes).find("agents", "more-memory");
         assertThat(requests).hasSize(1);
     }
 
@@ -205,7 +224,7 @@ class LookTest {
     @Test
     void each_fresh_reconcile_reads_a_settings_object_once() {
         ChangeReconciler reconciler = reconciler(any -> Look.AFRESH, () -> {
-            new ChangeContextLoader(ports).of(stored);
+            new ChangeContextLoader(lookups.fresh()).of(stored);
             return RequeueIntervals.IDLE;
         });
 

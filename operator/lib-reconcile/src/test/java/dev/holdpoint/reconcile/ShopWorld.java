@@ -201,7 +201,7 @@ public final class ShopWorld implements AutoCloseable {
     }
 
     public ChangeBranch branches() {
-        return new ChangeBranch(new IntakeEdits(), OperatorSignatures::good, ports.settings(), ports.rounds());
+        return new ChangeBranch(new IntakeEdits(), OperatorSignatures::good, ports.rounds());
     }
 
     /** The operator's key is ada's: see the shop's repository. */

@@ -35,7 +35,15 @@ public record ReaderRunApi(RunApi desk, Function<RunApi.RunPod, GitLogin> reader
 
     @Override
     public Optional<Assignment> assignment(RunPod pod) {
-        Optional<Assignment> given = desk.assignment(pod);
+        return withReader(pod, desk.assignment(pod));
+    }
+
+    @Override
+    public Optional<Assignment> assignment(RunPod pod, SettingsSource settings) {
+        return withReader(pod, desk.assignment(pod, settings));
+    }
+
+    private Optional<Assignment> withReader(RunPod pod, Optional<Assignment> given) {
         return pod.kind() == RunKind.APPLY ? given.map(it -> it.readBy(reader.apply(pod))) : given;
     }
 

@@ -165,7 +165,7 @@ public abstract class RoleCommand implements Callable<Integer> {
             // It answers only the Jobs that this process started, and a standby starts none.
             handover.serve(
                     new KubePodProof(client, desk, own),
-                    checks.before(new ProviderRunApi(working.desk(), cache, parts.ports(), changes)));
+                    checks.before(new ProviderRunApi(working.desk(), cache, parts.lookups(), changes)));
             working.watch().follow(pace);
             Runnable delivered = () -> {
                 pace.delivered();

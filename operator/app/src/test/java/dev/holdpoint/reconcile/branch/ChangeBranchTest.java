@@ -118,7 +118,8 @@ class ChangeBranchTest {
                 context.ledger(),
                 context.history(),
                 context.state(),
-                ModuleAccess.NONE);
+                ModuleAccess.NONE,
+                context.lookups());
         ChangeBranch branches = world.branches();
 
         ChangeBranch.Standing first = branches.of(watched).standing().orElseThrow();

@@ -50,7 +50,7 @@ public final class StaleLockReleaser {
         this.ports = ports;
         this.changes = changes;
         this.contextLoader = new ChangeContextLoader(ports);
-        this.applies = new ApplyRuns(ports.runs(), ports.clock(), ports.steady());
+        this.applies = new ApplyRuns(ports.clock(), ports.steady());
         this.pace = new Throttle(ports.steady(), EVERY);
     }
 

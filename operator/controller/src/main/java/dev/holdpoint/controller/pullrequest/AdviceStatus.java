@@ -19,7 +19,7 @@ final class AdviceStatus {
     private final Changes changes;
 
     AdviceStatus(Ports ports, Changes changes) {
-        this.stacks = new AffectedStacks(ports.settings());
+        this.stacks = new AffectedStacks();
         this.ports = ports;
         this.changes = changes;
     }
@@ -39,7 +39,7 @@ final class AdviceStatus {
         }
         if (all.stream()
                 .allMatch(stack -> stack.spec().observes()
-                        || ports.settings().stack(stack.name()).isEmpty())) {
+                        || context.lookups().settings().stack(stack.name()).isEmpty())) {
             return advice(enforced);
         }
         // A change that is refused before it has a branch shows that on a commit without edits.

@@ -6,7 +6,6 @@ import dev.holdpoint.core.change.EditScope;
 import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.scan.InputPaths;
-import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.ports.change.PlanScopes;
 import dev.holdpoint.ports.state.StateStore;
 import dev.holdpoint.reconcile.Changes;
@@ -31,12 +30,8 @@ import java.util.stream.Collectors;
 
 /** Finds the stacks whose inputs a pull request edits. Stacks come from the ledger, so only signed versions count. */
 final class AffectedStacks {
-    private final SettingsSource settings;
-    private final StackPaths paths = new StackPaths();
 
-    AffectedStacks(SettingsSource settings) {
-        this.settings = settings;
-    }
+    private final StackPaths paths = new StackPaths();
 
     /**
      * @param paths the edited files that a change to this stack takes
@@ -72,7 +67,8 @@ final class AffectedStacks {
         return all.stream()
                 .filter(stack -> always.contains(stack.name())
                         || edited.stream().anyMatch(used(context, stack, baseHead)::contains))
-                .filter(stack -> settings.stack(stack.name()).isPresent())
+                .filter(stack ->
+                        context.lookups().settings().stack(stack.name()).isPresent())
                 .map(stack -> taken(context, stack, all, List.of(baseHead, source), edited))
                 .sorted(Comparator.comparing((Affected it) -> it.stack().spec().observes())
                         .thenComparing(
@@ -157,7 +153,7 @@ final class AffectedStacks {
         return RecordedStack.besides("", context.history().proven()).stream()
                 .filter(it -> it.name().equals(name)
                         && it.spec().active()
-                        && settings.stack(name).isPresent())
+                        && context.lookups().settings().stack(name).isPresent())
                 .findFirst();
     }
 

@@ -15,7 +15,6 @@ import dev.holdpoint.ports.Unavailable;
 import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.ports.git.UntrustedRef;
-import dev.holdpoint.reconcile.ReadScope;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.reconcile.context.LedgerHeads;
@@ -286,10 +285,8 @@ final class IntakeQueue {
 
     private static boolean attempt(String repository, long number, Runnable work) {
         try {
-            return ReadScope.afresh(() -> {
-                work.run();
-                return true;
-            });
+            work.run();
+            return true;
         } catch (Unavailable | Stalled | KubernetesClientException e) {
             LOG.warn(
                     "intake repository={} pull-request={} not done: {}",
@@ -304,12 +301,13 @@ final class IntakeQueue {
 
     /** The repository with the signed settings of one of its stacks, so that the token goes only to a signed address. */
     private ChangeContext context(Followed followed) {
+        ChangeContextLoader loader = new ChangeContextLoader(parts.lookups().fresh());
         String problem = "";
         for (String stack : followed.stacks) {
             InfrastructureChange placeholder = new InfrastructureChange();
             placeholder.setSpec(new ChangeSpec());
             placeholder.getSpec().stacks = List.of(stack);
-            switch (new ChangeContextLoader(parts.ports()).of(placeholder)) {
+            switch (loader.of(placeholder)) {
                 case ChangeContextLoader.Found.Set(var context) -> {
                     requireWholeLedger(context);
                     return context;

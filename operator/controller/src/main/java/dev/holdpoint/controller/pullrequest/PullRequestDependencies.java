@@ -7,6 +7,7 @@ import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.RoleDependencies;
+import dev.holdpoint.reconcile.RoleLookups;
 import dev.holdpoint.reconcile.watch.ForgePoller;
 import io.fabric8.kubernetes.client.KubernetesClient;
 
@@ -15,6 +16,7 @@ record PullRequestDependencies(
         KubernetesClient client,
         Lister lister,
         Ports ports,
+        RoleLookups lookups,
         Forges forges,
         SshSigner operator,
         ForgePoller poller,
@@ -43,6 +45,7 @@ record PullRequestDependencies(
                 client,
                 role.lister(),
                 ports,
+                role.lookups(),
                 role.forges(),
                 operator,
                 poller,
@@ -52,7 +55,7 @@ record PullRequestDependencies(
                 new PullRequestDisplay(new AdviceStatus(ports, new Changes(client))),
                 new CommentCommands(writer),
                 new Alarms(client, ports.clock()),
-                new AffectedStacks(ports.settings()),
+                new AffectedStacks(),
                 new ProgressThrottle(ports.steady()),
                 new ReviewerRequests());
     }

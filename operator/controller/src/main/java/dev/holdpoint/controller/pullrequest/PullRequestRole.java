@@ -17,9 +17,8 @@ import dev.holdpoint.ports.forge.Forge;
 import dev.holdpoint.reconcile.ChangeBatches;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Look;
+import dev.holdpoint.reconcile.Lookups;
 import dev.holdpoint.reconcile.Phases;
-import dev.holdpoint.reconcile.Ports;
-import dev.holdpoint.reconcile.ReadScope;
 import dev.holdpoint.reconcile.RequeueIntervals;
 import dev.holdpoint.reconcile.Role;
 import dev.holdpoint.reconcile.RoleDependencies;
@@ -44,7 +43,7 @@ public final class PullRequestRole implements Role {
     private static final int MAX_PROBLEM = 1000;
 
     private final PullRequestDependencies parts;
-    private final Ports ports;
+
     private final ForgePoller poller;
     private final PullRequestStatusWriter writer;
 
@@ -69,12 +68,10 @@ public final class PullRequestRole implements Role {
         this.pause = new ProgressPause(role.ports().steady());
         this.failures = new StepFailures(this);
         this.groups = new ChangeBatches(
-                role.batches(),
-                wake,
-                (label, outlines) -> ReadScope.afresh(() -> Changes.listingOnce(() -> together(label, outlines))));
+                role.batches(), wake, (label, outlines) -> Changes.listingOnce(() -> together(label, outlines)));
         this.revisions = revisions;
         this.parts = PullRequestDependencies.of(role, operator, poller, changes);
-        this.ports = role.ports();
+
         this.poller = poller;
         this.writer = parts.writer();
         this.unapplied = unapplied;
@@ -125,7 +122,10 @@ public final class PullRequestRole implements Role {
     @Override
     public Duration reconcile(InfrastructureChange change) {
         if (!isInBatch(change)) {
-            return unchanged.unless(change, () -> update(change, new PullRequestTurn(poller)));
+            return unchanged.unless(
+                    change,
+                    () -> update(
+                            change, new PullRequestTurn(poller), parts.lookups().fresh()));
         }
         return groups.defers(change) || unchanged.isUnchanged(change)
                 ? RequeueIntervals.IDLE
@@ -154,6 +154,7 @@ public final class PullRequestRole implements Role {
         Map<String, Duration> delays = new HashMap<>();
         outlines.forEach(it -> delays.put(it.getMetadata().getUid(), RequeueIntervals.IDLE));
         PullRequestTurn turn = new PullRequestTurn(poller);
+        Lookups lookups = parts.lookups().fresh();
 
         for (InfrastructureChange change : parts.changes().labelled(ChangeGroup.NAMESPACE, ChangeGroup.LABEL, label)) {
             String uid = change.getMetadata().getUid();
@@ -163,7 +164,8 @@ public final class PullRequestRole implements Role {
                     && !ChangeProgress.of(change).hasEnded();
             if (delays.containsKey(uid) || joins) {
                 delays.replace(
-                        uid, failures.isolate(change, () -> unchanged.unless(change, () -> update(change, turn))));
+                        uid,
+                        failures.isolate(change, () -> unchanged.unless(change, () -> update(change, turn, lookups))));
             }
         }
         return delays;
@@ -177,17 +179,17 @@ public final class PullRequestRole implements Role {
                         .orElse(PlanHeads.isOnSource(change));
     }
 
-    private Duration update(InfrastructureChange change, PullRequestTurn turn) {
+    private Duration update(InfrastructureChange change, PullRequestTurn turn, Lookups lookups) {
         if (isEarly(change)) {
             return RequeueIntervals.IDLE;
         }
         boolean ended = Phases.stage(change.getStatus().phase).isEnd();
-        if (isConcluded(change) || !namesForge(change)) {
+        if (isConcluded(change) || !namesForge(change, lookups)) {
             poller.forget(change);
             writer.resolved(change, it -> {});
             return ended ? RequeueIntervals.OVER : RequeueIntervals.IDLE;
         }
-        if (!(new ChangeContextLoader(ports).of(change) instanceof ChangeContextLoader.Found.Set(var context))
+        if (!(new ChangeContextLoader(lookups).of(change) instanceof ChangeContextLoader.Found.Set(var context))
                 || !context.settings().hasForge()) {
             return RequeueIntervals.IDLE;
         }
@@ -241,10 +243,10 @@ public final class PullRequestRole implements Role {
     }
 
     /** Spares installations without a forge the fetch of a full reconcile. */
-    private boolean namesForge(InfrastructureChange change) {
-        return ports.settings()
+    private static boolean namesForge(InfrastructureChange change, Lookups lookups) {
+        return lookups.settings()
                 .stack(change.getSpec().stacks.getFirst())
-                .flatMap(stack -> ports.settings().repository(stack.getSpec().repository))
+                .flatMap(stack -> lookups.settings().repository(stack.getSpec().repository))
                 .filter(repository -> repository.getSpec().forge != null)
                 .isPresent();
     }

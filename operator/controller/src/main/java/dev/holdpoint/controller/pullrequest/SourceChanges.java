@@ -59,7 +59,7 @@ final class SourceChanges {
 
     /** All changes of a pull request, oldest first. */
     List<InfrastructureChange> all(ChangeContext context, long number) {
-        return changes.labelled(NAMESPACE, LABEL, label(context, number)).stream()
+        return context.lookups().changes(changes).labelled(NAMESPACE, LABEL, label(context, number)).stream()
                 .filter(change -> ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest)
                 .sorted(Comparator.comparingInt(
                         change -> ChangeOrigin.pullRequest(change).orElseThrow().sequence()))

@@ -2,6 +2,7 @@ package dev.holdpoint.controller.runs;
 
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.ports.run.RunApi;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Ports;
@@ -58,6 +59,11 @@ public final class UnstoredRuns {
             @Override
             public Optional<Assignment> assignment(RunPod pod) {
                 return running.getOrDefault(pod.changeUid(), others).assignment(pod);
+            }
+
+            @Override
+            public Optional<Assignment> assignment(RunPod pod, SettingsSource settings) {
+                return running.getOrDefault(pod.changeUid(), others).assignment(pod, settings);
             }
 
             @Override

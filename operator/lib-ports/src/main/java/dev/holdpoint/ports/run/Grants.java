@@ -9,7 +9,7 @@ import java.util.Set;
  * Stores grants: the objects from which the API server learns that a plan digest is approved (admission policy R3).
  * Each call throws {@link Unavailable} if there is no answer, and {@link Stalled} if it is denied.
  */
-public interface Grants {
+public interface Grants extends GrantLookup {
     /**
      * What is granted. The stack belongs to it: whoever may start runs must not start one under another stack's account
      * with it.
@@ -19,12 +19,6 @@ public interface Grants {
      * @param plan digest of the plan file
      */
     record Grant(String changeUid, String stack, int round, Sha256 plan) {}
-
-    /** True when the grant stands; read from its source and not from a cache. */
-    boolean stands(Grant grant);
-
-    /** True when any grant of this change stands, for whatever round; read from its source and not from a cache. */
-    boolean any(String changeUid);
 
     /** UIDs of all changes of which a grant stands; read from its source and not from a cache. */
     Set<String> changes();

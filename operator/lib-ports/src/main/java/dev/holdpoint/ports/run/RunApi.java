@@ -1,6 +1,7 @@
 package dev.holdpoint.ports.run;
 
 import dev.holdpoint.ports.NotYet;
+import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.ports.git.GitLogin;
 import dev.holdpoint.ports.state.StateStore;
 import java.util.List;
@@ -22,6 +23,11 @@ public interface RunApi {
      * @throws NotYet if what it needs is not there yet
      */
     Optional<Assignment> assignment(RunPod pod);
+
+    /** The same for a caller that reads the stack's settings too, so that each object costs one request. */
+    default Optional<Assignment> assignment(RunPod pod, SettingsSource settings) {
+        return assignment(pod);
+    }
 
     /**
      * Takes a product; the first one stored wins. Of plans, the same again is stored already and another one conflicts. Two

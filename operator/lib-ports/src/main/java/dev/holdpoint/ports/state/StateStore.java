@@ -1,10 +1,8 @@
 package dev.holdpoint.ports.state;
 
 import dev.holdpoint.api.StackState;
-import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.core.digest.Sha256;
-import dev.holdpoint.ports.Stalled;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,16 +19,6 @@ public interface StateStore extends StateLookup {
 
     /** Most bytes of a candidate, compressed: 96 Secrets of 700 KiB, in which a state that compresses to nothing less fits. */
     int MAX_CANDIDATE = 96 * 700 * 1024;
-
-    /** Those of all stacks, in no order. Run accounts see their own alone, and cannot ask for this. */
-    List<StackState> all();
-
-    /**
-     * A state that was uploaded for an import into this stack, verified by its digest. Run accounts cannot read it.
-     *
-     * @throws Stalled if it is missing, is another stack's upload, or has another digest
-     */
-    byte[] uploaded(String stack, StateSource source);
 
     /**
      * Controller only: stores the outputs of a version, encrypted to one reader. Safe to repeat.

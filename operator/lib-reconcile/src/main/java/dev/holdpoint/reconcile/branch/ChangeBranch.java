@@ -13,7 +13,6 @@ import dev.holdpoint.core.scan.ModulePin;
 import dev.holdpoint.core.scan.ModuleUpdates;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.verdict.Tier;
-import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.reconcile.CommitSignatures;
 import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -46,14 +45,11 @@ public final class ChangeBranch {
     private final CommitSignatures signatures;
     private final ChangeChecks checks;
 
-    public ChangeBranch(
-            EditsOfChange edits,
-            CommitSignatures signatures,
-            SettingsSource settingsSource,
-            RoundDerivation derivation) {
+    public ChangeBranch(EditsOfChange edits, CommitSignatures signatures, RoundDerivation derivation) {
+
         this.edits = edits;
         this.signatures = signatures;
-        this.checks = new ChangeChecks(settingsSource, derivation);
+        this.checks = new ChangeChecks(derivation);
     }
 
     /** What was found: how it stands, and the commit when it stands. */

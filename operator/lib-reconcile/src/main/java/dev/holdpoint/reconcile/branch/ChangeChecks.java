@@ -7,7 +7,6 @@ import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.flow.SourceStatus;
 import dev.holdpoint.core.scan.ScanFinding;
-import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.branch.ChangeBranch.Found;
 import dev.holdpoint.reconcile.branch.ChangeBranch.Standing;
@@ -36,9 +35,9 @@ final class ChangeChecks {
     private final OtherStacks others;
     final BaseInterests interests = new BaseInterests();
 
-    ChangeChecks(SettingsSource settings, RoundDerivation rounds) {
+    ChangeChecks(RoundDerivation rounds) {
         this.rounds = rounds;
-        this.others = new OtherStacks(settings);
+        this.others = new OtherStacks();
     }
 
     /** Why a commit on this base may not become a branch; empty if it may. */

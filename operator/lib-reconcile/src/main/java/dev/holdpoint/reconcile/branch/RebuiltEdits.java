@@ -33,7 +33,8 @@ public final class RebuiltEdits {
                 context.ledger(),
                 context.history(),
                 context.state(),
-                new ModuleAccess(Optional.empty(), Optional.of(standing.changeCommit())));
+                new ModuleAccess(Optional.empty(), Optional.of(standing.changeCommit())),
+                context.lookups());
     }
 
     /** The stack's inputs with the edits on this base commit; empty if they cannot be built there. */

@@ -36,6 +36,7 @@ import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.git.LedgerReader;
 import dev.holdpoint.ports.git.Refs;
 import dev.holdpoint.ports.git.Repository;
+import dev.holdpoint.reconcile.Lookups;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.review.derive.GuardLifts;
 import dev.holdpoint.review.derive.SettingsInForce;
@@ -54,6 +55,8 @@ import java.util.stream.Collectors;
 /**
  * The surroundings of one change, as read in this reconcile: its settings, the repository's current refs, the ledger
  * and the stack's state.
+ *
+ * @param lookups the source of this context, from which further reads of the same look or step come too
  */
 public record ChangeContext(
         InfrastructureChange change,
@@ -63,7 +66,8 @@ public record ChangeContext(
         LedgerReader ledger,
         History history,
         StackState state,
-        ModuleAccess modules) {
+        ModuleAccess modules,
+        Lookups lookups) {
 
     /** The same, reading downloaded modules by the pins of this change commit, which the caller has built or verified. */
     public ChangeContext pinnedBy(String commit) {
@@ -75,7 +79,8 @@ public record ChangeContext(
                 ledger,
                 history,
                 state,
-                new ModuleAccess(modules.downloader(), Optional.of(commit)));
+                new ModuleAccess(modules.downloader(), Optional.of(commit)),
+                lookups);
     }
 
     /** The reference by which runs and plans name the change. */
@@ -90,12 +95,12 @@ public record ChangeContext(
     /** The same with the role's newest refs. */
     public ChangeContext refetched() {
         return new ChangeContext(
-                change, settings, repository, repository.lastFetched(), ledger, history, state, modules);
+                change, settings, repository, repository.lastFetched(), ledger, history, state, modules, lookups);
     }
 
     /** The same with a later ledger. */
     public ChangeContext with(History later) {
-        return new ChangeContext(change, settings, repository, refs, ledger, later, state, modules);
+        return new ChangeContext(change, settings, repository, refs, ledger, later, state, modules, lookups);
     }
 
     /** The same place, for another change. */
@@ -108,7 +113,8 @@ public record ChangeContext(
                 ledger,
                 history,
                 state,
-                new ModuleAccess(modules.downloader(), Optional.empty()));
+                new ModuleAccess(modules.downloader(), Optional.empty()),
+                lookups);
     }
 
     /** Of the change; its name alone may be that of an older one. */

@@ -14,7 +14,7 @@ import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.git.LedgerReader;
 import dev.holdpoint.ports.git.Refs;
 import dev.holdpoint.ports.git.Repository;
-import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.Lookups;
 import dev.holdpoint.review.derive.SettingsInForce;
 import dev.holdpoint.settings.SettingsVerifier;
 import java.util.Optional;
@@ -25,10 +25,10 @@ import java.util.function.Predicate;
  * whose refs have moved. It fetches if the cluster shows that the snapshot is behind.
  */
 public final class ChangeContextLoader {
-    private final Ports ports;
+    private final Lookups lookups;
 
-    public ChangeContextLoader(Ports ports) {
-        this.ports = ports;
+    public ChangeContextLoader(Lookups lookups) {
+        this.lookups = lookups;
     }
 
     /** What was found. */
@@ -68,20 +68,20 @@ public final class ChangeContextLoader {
 
     private Found load(InfrastructureChange change, Predicate<Refs> behind, boolean lastRecorded) {
         String name = change.getSpec().stacks.getFirst();
-        Optional<InfrastructureStack> stack = ports.settings().stack(name);
+        Optional<InfrastructureStack> stack = lookups.settings().stack(name);
         if (stack.isEmpty()) {
             return missing(change, name);
         }
         Optional<ChangeRepository> spec =
-                ports.settings().repository(stack.get().getSpec().repository);
+                lookups.settings().repository(stack.get().getSpec().repository);
         if (spec.isEmpty()) {
             return new Found.Missing("InfrastructureStack " + name + " names the ChangeRepository "
                     + stack.get().getSpec().repository + ", and there is none");
         }
-        Optional<StackState> state = ports.stateStore().find(name);
+        Optional<StackState> state = lookups.stateStore().find(name);
 
-        Repository repository = ports.repositories().apply(spec.get());
-        LedgerReader ledger = ports.ledgers().apply(spec.get());
+        Repository repository = lookups.repositories().apply(spec.get());
+        LedgerReader ledger = lookups.ledgers().apply(spec.get());
         Optional<Sha256> known = state.flatMap(LedgerHeads::of);
         Refs last = repository.isPolled() ? repository.lastFetched() : repository.fetch();
         Refs refs =
@@ -91,7 +91,7 @@ public final class ChangeContextLoader {
         History history = ledger.read(refs, known);
         SettingsVerifier.Finding<SettingsInForce> finding = lastRecorded
                 ? SettingsVerifier.lastRecorded(name, spec.get(), history)
-                : ports.settingsVerifier().settings(name, history::settings);
+                : lookups.settingsVerifier().settings(name, history::settings);
         return switch (finding) {
             case SettingsVerifier.Finding.Missing<SettingsInForce>(var why) -> new Found.Missing(why);
             case SettingsVerifier.Finding.InForce<SettingsInForce> signed
@@ -108,7 +108,8 @@ public final class ChangeContextLoader {
                                 ledger,
                                 history,
                                 now,
-                                new ModuleAccess(ports.modules(), Optional.empty()))));
+                                new ModuleAccess(lookups.modules(), Optional.empty()),
+                                lookups)));
             }
         };
     }
@@ -146,6 +147,6 @@ public final class ChangeContextLoader {
     private StackState atLeast(History history, String stack, StackState seen) {
         return StateFloor.problem(stack, history, seen).isEmpty()
                 ? seen
-                : ports.stateStore().find(stack).orElse(seen);
+                : lookups.stateStore().find(stack).orElse(seen);
     }
 }

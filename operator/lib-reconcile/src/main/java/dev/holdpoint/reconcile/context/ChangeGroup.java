@@ -12,7 +12,7 @@ import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.change.ChangeOrigin;
-import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.ChangeLookup;
 import dev.holdpoint.reconcile.PrunedItemStore;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.review.text.ChangeProgress;
@@ -65,7 +65,7 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
     }
 
     /** Reads the group of a change. A change that is planned alone is its only member. */
-    public static ChangeGroup of(InfrastructureChange change, Changes all) {
+    public static ChangeGroup of(InfrastructureChange change, ChangeLookup all) {
         if (!(ChangeOrigin.of(change) instanceof ChangeOrigin.PullRequest pull && pull.isGrouped())) {
             return new ChangeGroup(List.of(stack(change)), List.of(change));
         }
@@ -148,7 +148,7 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
     }
 
     /** The same with a look at the other changes of the group's stacks. */
-    public GroupFlow flow(History history, Changes all) {
+    public GroupFlow flow(History history, ChangeLookup all) {
         return flow(history).withStalled(new LazyFact<>(() -> StackLine.stalledStacks(all)));
     }
 
@@ -228,9 +228,9 @@ public record ChangeGroup(List<String> stacks, List<InfrastructureChange> change
     }
 
     /** The schedule of the change's group; it has no members if the change is planned alone. */
-    public static GroupFlow flowOf(ChangeContext context, Changes changes) {
+    public static GroupFlow flowOf(ChangeContext context, ChangeLookup changes) {
         return isMember(context.change())
-                ? of(context.change(), changes).flow(context.history(), changes)
+                ? of(context.change(), context.lookups().changes(changes)).flow(context.history(), changes)
                 : new GroupFlow(List.of());
     }
 }

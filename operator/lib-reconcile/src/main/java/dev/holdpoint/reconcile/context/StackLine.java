@@ -8,7 +8,7 @@ import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.core.flow.LinePlace;
 import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.ports.change.ChangeObservation;
-import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.ChangeLookup;
 import dev.holdpoint.reconcile.Phases;
 import dev.holdpoint.review.text.ChangeProgress;
 import java.time.Clock;
@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Reads the line of a stack from the statuses of its changes. See {@link LinePlace}. */
-public record StackLine(Changes changes, Clock clock) {
+public record StackLine(ChangeLookup changes, Clock clock) {
     /** Needs only the change's outline. */
     public static LinePlace placeOf(InfrastructureChange change) {
         Optional<ChangeStatus> status = Optional.ofNullable(change.getStatus());
@@ -42,7 +42,7 @@ public record StackLine(Changes changes, Clock clock) {
     }
 
     /** The stacks whose lines stand still until a person acts. */
-    public static Set<String> stalledStacks(Changes changes) {
+    public static Set<String> stalledStacks(ChangeLookup changes) {
         Set<String> stacks = new HashSet<>();
         changes.eachOutline(change -> {
             if (stalls(change)) {

@@ -6,7 +6,7 @@ import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.ports.CreationOrder;
 import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.ports.change.ChangeOperation;
-import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.ChangeLookup;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ public final class DraftChecks {
     private DraftChecks() {}
 
     /** Why the change may not be planned as a draft; empty if it may, or is none. */
-    public static Optional<Objection> objection(ChangeContext context, Changes changes) {
+    public static Optional<Objection> objection(ChangeContext context, ChangeLookup changes) {
         InfrastructureChange change = context.change();
         DraftsSpec drafts = context.settings().stack().getSpec().drafts;
         if (!change.getSpec().stillDraft()) {
@@ -57,10 +57,10 @@ public final class DraftChecks {
     }
 
     /** The requester's other drafts that have a place, inherit one, or were created earlier. A split change counts once. */
-    private static long ahead(ChangeContext context, Changes changes) {
+    private static long ahead(ChangeContext context, ChangeLookup changes) {
         InfrastructureChange change = context.change();
         List<InfrastructureChange> drafts = new ArrayList<>(List.of(change));
-        changes.eachOpen(context.stack(), other -> {
+        context.lookups().changes(changes).eachOpen(context.stack(), other -> {
             if (other.getSpec().askedBy().equals(change.getSpec().askedBy())
                     && other.getSpec().stillDraft()
                     && Withdrawals.of(other).isEmpty()

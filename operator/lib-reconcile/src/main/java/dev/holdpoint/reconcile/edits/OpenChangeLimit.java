@@ -12,7 +12,7 @@ import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.ports.change.ChangeObservation;
 import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.ports.change.ChangeOrigin;
-import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.ChangeLookup;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import java.util.HashSet;
@@ -29,7 +29,7 @@ public final class OpenChangeLimit {
     private OpenChangeLimit() {}
 
     /** Why the change may not be planned yet; empty if its requester has room for it. */
-    public static Optional<Objection> objection(ChangeContext context, Changes changes) {
+    public static Optional<Objection> objection(ChangeContext context, ChangeLookup changes) {
         InfrastructureChange change = context.change();
         String requester = change.getSpec().requester;
         if (DraftChecks.isAdmitted(change)
@@ -55,7 +55,7 @@ public final class OpenChangeLimit {
     }
 
     /** Reads only outlines, so that a flood of changes causes no requests. */
-    private static boolean hasRoom(InfrastructureChange change, Changes changes, int most) {
+    private static boolean hasRoom(InfrastructureChange change, ChangeLookup changes, int most) {
         Set<String> ahead = new HashSet<>();
         changes.eachOutline(other -> {
             if (!ChangeObservation.of(other).hasEnded()

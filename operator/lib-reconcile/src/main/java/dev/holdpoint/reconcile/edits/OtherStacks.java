@@ -7,7 +7,6 @@ import dev.holdpoint.core.change.EditScope;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.scan.InputPaths;
-import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.reconcile.Caches;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.review.scan.StaticScan;
@@ -24,14 +23,9 @@ import java.util.stream.Stream;
 public final class OtherStacks {
     private static final int MAX_CACHED = 1000;
 
-    private final SettingsSource settings;
     private final StackPaths used = new StackPaths();
     private final Cache<String, List<Objection>> secretChanges =
             Caches.ofSize(MAX_CACHED).build();
-
-    public OtherStacks(SettingsSource settings) {
-        this.settings = settings;
-    }
 
     /** Those of the edited files that a stack uses at a commit. */
     public List<String> usedBy(ChangeContext context, RecordedStack stack, String commit, Collection<String> edited) {
@@ -67,15 +61,17 @@ public final class OtherStacks {
         for (RecordedStack other :
                 RecordedStack.besides(context.stack(), context.history().proven())) {
             List<Objection> found = objections(context, diff, baseHead, other);
-            if (!found.isEmpty() && other.spec().active() && isInstalled(other)) {
+            if (!found.isEmpty() && other.spec().active() && isInstalled(context, other)) {
                 all.addAll(found);
             }
         }
         return all;
     }
 
-    private boolean isInstalled(RecordedStack stack) {
-        return settings.stack(stack.name())
+    private static boolean isInstalled(ChangeContext context, RecordedStack stack) {
+        return context.lookups()
+                .settings()
+                .stack(stack.name())
                 .filter(installed -> installed.getSpec().repository.equals(stack.spec().repository))
                 .isPresent();
     }

@@ -9,7 +9,7 @@ import dev.holdpoint.core.change.Requested;
 import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.git.Repository;
-import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.ChangeLookup;
 import dev.holdpoint.reconcile.Withdrawals;
 import dev.holdpoint.reconcile.commits.BaseBranch;
 import dev.holdpoint.reconcile.commits.BuildResult;
@@ -91,7 +91,7 @@ public final class ParentChanges {
     }
 
     /** Why a member may not be approved or released; empty if it has no parent, or what it says of its parent is true. */
-    public static Optional<String> problem(ChangeContext context, Changes changes) {
+    public static Optional<String> problem(ChangeContext context, ChangeLookup changes) {
         ChangeOrigin.PullRequest source =
                 ChangeOrigin.pullRequest(context.change()).orElseThrow();
         if (source.parent().isEmpty()) {
@@ -99,7 +99,9 @@ public final class ParentChanges {
         }
         ParentChange claimed = source.parent().get();
         String name = "the change " + ChangeIds.of(claimed);
-        Optional<InfrastructureChange> parent = changes.find(claimed.namespace, claimed.name)
+        Optional<InfrastructureChange> parent = context.lookups()
+                .changes(changes)
+                .find(claimed.namespace, claimed.name)
                 .filter(it -> it.getMetadata().getUid().equals(claimed.uid))
                 .filter(it -> ChangeGroup.phase(it) == Phase.Planning
                         && Withdrawals.reason(it).isEmpty())

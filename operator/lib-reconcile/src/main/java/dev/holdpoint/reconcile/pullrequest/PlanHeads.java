@@ -7,7 +7,7 @@ import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.git.Repository;
-import dev.holdpoint.reconcile.Changes;
+import dev.holdpoint.reconcile.ChangeLookup;
 import dev.holdpoint.reconcile.commits.MergeRule;
 import dev.holdpoint.reconcile.commits.PullRequestCommits;
 import dev.holdpoint.reconcile.commits.ThreeWayMerge;
@@ -34,14 +34,14 @@ public final class PlanHeads {
     private final InfrastructureChange change;
     private final Repository repository;
     private final PullRequestCommits commits;
-    private final Changes changes;
+    private final ChangeLookup changes;
 
-    public PlanHeads(ChangeContext context, Changes changes) {
+    public PlanHeads(ChangeContext context, ChangeLookup changes) {
         this.context = context;
         this.change = context.change();
         this.repository = context.repository();
         this.commits = context.pullRequestCommits();
-        this.changes = changes;
+        this.changes = context.lookups().changes(changes);
     }
 
     /** Whether the plan is shown on the pull request that the change came from, and not on one opened for it. */

@@ -50,7 +50,7 @@ public final class EarlierRounds {
     @FunctionalInterface
     public interface StoredPlans {
         /** Empty if it is gone. */
-        Optional<Supplier<byte[]>> of(ApprovalStatement round);
+        Optional<Supplier<byte[]>> of(ChangeContext context, ApprovalStatement round);
     }
 
     public EarlierRounds(RoundDerivation rounds, StoredPlans plans) {
@@ -175,7 +175,7 @@ public final class EarlierRounds {
     }
 
     private Optional<String> compare(ReplanCheck check, VoteContext earlier, VoteContext current) {
-        Optional<Supplier<byte[]>> plan = plans.of(earlier.template());
+        Optional<Supplier<byte[]>> plan = plans.of(check.context(), earlier.template());
         if (plan.isEmpty()) {
             return Optional.of("its plan is no longer stored");
         }

@@ -25,14 +25,13 @@ public final class RoundReader {
     /** So many times its size may be in a plan file: configuration and two states, compressed. */
     private static final int PACKED = 8;
 
-    private final Ports ports;
     private final RenderCache renders;
     private final UpstreamOutputs upstreams;
     private final MemoryBudget memoryBudget = new MemoryBudget();
     private final PreviewCache previews;
 
     public RoundReader(Ports ports, RenderCache renders) {
-        this.ports = ports;
+
         this.renders = renders;
         this.previews = new PreviewCache(ports.rounds());
         this.upstreams = new UpstreamOutputs(ports);
@@ -68,10 +67,10 @@ public final class RoundReader {
         return Optional.of(standing.sources(
                 context,
                 plan,
-                ports.plans().bytes(plan),
+                context.lookups().plans().bytes(plan),
                 json.get(),
-                StateImports.plannedState(context, ports.stateStore()),
-                StateRestores.replaced(context, ports.stateStore())));
+                StateImports.plannedState(context, context.lookups().stateStore()),
+                StateRestores.replaced(context, context.lookups().stateStore())));
     }
 
     /** What is put before the reviewers, derived from these sources. */

@@ -9,9 +9,9 @@ import dev.holdpoint.core.flow.ApplyRun.Gone.Claim;
 import dev.holdpoint.core.flow.ApplyRun.Requeuing.Stage;
 import dev.holdpoint.core.flow.FlowPhase;
 import dev.holdpoint.ports.run.RunKind;
+import dev.holdpoint.ports.run.RunLookup;
 import dev.holdpoint.ports.run.Runs;
 import dev.holdpoint.reconcile.BoundedCache;
-import dev.holdpoint.reconcile.ReadScope;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
 import java.time.Clock;
@@ -38,7 +38,6 @@ public final class ApplyRuns {
     /** What a pod may take from its start to the lock: it asks, renders, derives, and waits for its intent. */
     private static final Duration CLAIMED_WITHIN = Duration.ofMinutes(5);
 
-    private final Runs runs;
     private final Clock clock;
     private final Clock steady;
     private final Map<String, Instant> absentSince = new ConcurrentHashMap<>();
@@ -50,8 +49,8 @@ public final class ApplyRuns {
      * @param clock is compared with what the cluster wrote
      * @param steady says how long a pod is gone: a lock that was freed too early could be held twice
      */
-    public ApplyRuns(Runs runs, Clock clock, Clock steady) {
-        this.runs = runs;
+    public ApplyRuns(Clock clock, Clock steady) {
+
         this.clock = clock;
         this.steady = steady;
     }
@@ -67,6 +66,7 @@ public final class ApplyRuns {
     }
 
     private ApplyRun of(ChangeContext context, FlowPhase stage, int round, boolean own) {
+        RunLookup runs = context.lookups().runs();
         StackTimes times = StackTimes.of(context.settings().stack().getSpec());
         Optional<Runs.Observation> observation = runs.find(RunKind.APPLY, RunRoles.OPERATOR, context.uid(), round);
         Optional<LockStatus> lock = lock(context);
@@ -84,7 +84,7 @@ public final class ApplyRuns {
         if (pod.isEmpty()) {
             return withoutPod(observation, stage, claim, times);
         }
-        if ((ReadScope.isCached() && absentSince.containsKey(pod.get())) || !runs.podExists(pod.get())) {
+        if ((context.lookups().isCached() && absentSince.containsKey(pod.get())) || !runs.podExists(pod.get())) {
             return absent(pod.get(), claim, times);
         }
         absentSince.remove(pod.get());
@@ -115,7 +115,7 @@ public final class ApplyRuns {
     }
 
     /** When the last unfinished apply run of these changes got its node, or now if one waits for room. */
-    public Optional<Instant> queuedUntil(List<InfrastructureChange> changes) {
+    public Optional<Instant> queuedUntil(RunLookup runs, List<InfrastructureChange> changes) {
         Set<String> unfinished = runs.underWay(RunKind.APPLY, RunRoles.OPERATOR).stream()
                 .map(Runs.UnderWay::changeUid)
                 .collect(Collectors.toSet());

@@ -1,6 +1,7 @@
 package dev.holdpoint.reconcile.runs;
 
 import dev.holdpoint.api.InfrastructureChange;
+import dev.holdpoint.ports.SettingsSource;
 import dev.holdpoint.ports.run.RunApi;
 import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.ports.run.RunLogs;
@@ -30,6 +31,11 @@ public final class PlanLogRunApi implements RunApi {
     @Override
     public Optional<Assignment> assignment(RunPod pod) {
         return desk.assignment(pod);
+    }
+
+    @Override
+    public Optional<Assignment> assignment(RunPod pod, SettingsSource settings) {
+        return desk.assignment(pod, settings);
     }
 
     @Override

@@ -17,7 +17,7 @@ import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.reconcile.BoundedCache;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Ports;
-import dev.holdpoint.reconcile.ReadScope;
+import dev.holdpoint.reconcile.RoleLookups;
 import dev.holdpoint.reconcile.context.ChangeContextLoader;
 import dev.holdpoint.review.derive.EngineUpgrade;
 import dev.holdpoint.review.derive.ProviderResolver;
@@ -42,8 +42,8 @@ public final class ProviderRunApi implements RunApi {
     private static final Duration BETWEEN_DOWNLOADS = Duration.ofSeconds(15);
 
     private final RunApi desk;
+    private final Function<RunPod, Optional<Given>> assignments;
     private final ProviderCache cache;
-    private final Function<RunPod, Optional<Stack>> downloading;
     private final Sleeper sleeper;
     private final BoundedCache<Long> failingSince = new BoundedCache<>();
 
@@ -54,20 +54,23 @@ public final class ProviderRunApi implements RunApi {
      */
     public record Stack(String name, StackSpec spec, Supplier<List<CommittedLock.Entry>> reviewedLocks) {}
 
-    /** @param downloading the stack that a pod works on; empty if it downloads no providers */
-    ProviderRunApi(RunApi desk, ProviderCache cache, Function<RunPod, Optional<Stack>> downloading, Sleeper sleeper) {
+    /** @param downloading the stack that the pod works on; empty if it downloads no providers */
+    record Given(Assignment assignment, Optional<Stack> downloading) {}
+
+    ProviderRunApi(RunApi desk, ProviderCache cache, Function<RunPod, Optional<Given>> assignments, Sleeper sleeper) {
         this.sleeper = sleeper;
         this.desk = desk;
         this.cache = cache;
-        this.downloading = downloading;
+        this.assignments = assignments;
     }
 
-    public ProviderRunApi(RunApi desk, ProviderCache cache, Ports ports, Changes changes) {
-        this(
-                desk,
-                cache,
-                pod -> changes.byUid(pod.changeUid()).flatMap(change -> downloading(ports, change)),
-                Sleeper.REAL);
+    public ProviderRunApi(RunApi desk, ProviderCache cache, RoleLookups lookups, Changes changes) {
+        this(desk, cache, pod -> given(desk, lookups.fresh(), changes, pod), Sleeper.REAL);
+    }
+
+    private static Optional<Given> given(RunApi desk, Ports ports, Changes changes, RunPod pod) {
+        return desk.assignment(pod, ports.settings())
+                .map(it -> new Given(it, changes.byUid(pod.changeUid()).flatMap(change -> downloading(ports, change))));
     }
 
     private static Optional<Stack> downloading(Ports ports, InfrastructureChange change) {
@@ -93,10 +96,11 @@ public final class ProviderRunApi implements RunApi {
 
     @Override
     public Optional<Assignment> assignment(RunPod pod) {
-        return ReadScope.afresh(() -> desk.assignment(pod).flatMap(given -> {
-            Optional<Stack> stack = downloading.apply(pod);
-            return stack.isEmpty() ? Optional.of(given) : supplied(pod, stack.get(), given);
-        }));
+        return assignments
+                .apply(pod)
+                .flatMap(given -> given.downloading().isEmpty()
+                        ? Optional.of(given.assignment())
+                        : supplied(pod, given.downloading().get(), given.assignment()));
     }
 
     /** A failure is reported as the run's own, so it reaches the change's status and is retried like any other. */

@@ -8,7 +8,6 @@ import dev.holdpoint.core.verdict.dataloss.OutwardHarm;
 import dev.holdpoint.core.verdict.input.EffectivePolicy;
 import dev.holdpoint.core.verdict.input.Guard;
 import dev.holdpoint.ports.Stalled;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.LedgerHeads;
 import dev.holdpoint.review.derive.GuardLifts;
@@ -24,11 +23,12 @@ import java.util.stream.Collectors;
 record GuardingStack(String name, EffectivePolicy terms) {
 
     /** Empty if the stack was deleted, which takes two people. A retired stack keeps its guards. */
-    static Optional<GuardingStack> read(Ports ports, ChangeContext context, StackState state) {
+    static Optional<GuardingStack> read(ChangeContext context, StackState state) {
         String name = state.getSpec().stack;
-        return ports.settings()
+        return context.lookups()
+                .settings()
                 .stack(name)
-                .flatMap(stack -> repository(ports, name, stack.getSpec().repository))
+                .flatMap(stack -> repository(context, name, stack.getSpec().repository))
                 .map(repository -> {
                     History history = repository
                                     .getMetadata()
@@ -38,28 +38,35 @@ record GuardingStack(String name, EffectivePolicy terms) {
                                             .getMetadata()
                                             .getName())
                             ? context.history()
-                            : ports.ledgers()
+                            : context.lookups()
+                                    .ledgers()
                                     .apply(repository)
-                                    .read(ports.repositories().apply(repository).fetch(), LedgerHeads.of(state));
-                    SettingsInForce settings = settings(ports, name, repository, history);
+                                    .read(
+                                            context.lookups()
+                                                    .repositories()
+                                                    .apply(repository)
+                                                    .fetch(),
+                                            LedgerHeads.of(state));
+                    SettingsInForce settings = settings(context, name, repository, history);
                     GuardLifts lifts = new GuardLifts(settings.guards().stream()
                             .collect(Collectors.toMap(
                                     guard -> guard.getMetadata().getName(), guard -> LiftHistory.of(history, guard))));
                     return new GuardingStack(
                             name,
                             settings.terms(
-                                    ports.rounds().catalog(List.of()),
+                                    context.lookups().rounds().catalog(List.of()),
                                     lifts.at(
                                             Instant.parse(context.change()
                                                     .getMetadata()
                                                     .getCreationTimestamp()),
-                                            ports.clock().instant())));
+                                            context.lookups().clock().instant())));
                 });
     }
 
     /** An unsigned edit of a guard must not open it. */
-    private static SettingsInForce settings(Ports ports, String name, ChangeRepository repository, History history) {
-        if (ports.settingsVerifier().settings(name, history::settings)
+    private static SettingsInForce settings(
+            ChangeContext context, String name, ChangeRepository repository, History history) {
+        if (context.lookups().settingsVerifier().settings(name, history::settings)
                 instanceof SettingsVerifier.Finding.InForce<SettingsInForce>(var settings)) {
             return settings;
         }
@@ -71,9 +78,9 @@ record GuardingStack(String name, EffectivePolicy terms) {
     }
 
     /** A stack's guards stay closed while it names a repository that does not exist. */
-    private static Optional<ChangeRepository> repository(Ports ports, String stack, String name) {
-        Optional<ChangeRepository> repository = ports.settings().repository(name);
-        if (repository.isEmpty() && !ports.settings().guards(stack).isEmpty()) {
+    private static Optional<ChangeRepository> repository(ChangeContext context, String stack, String name) {
+        Optional<ChangeRepository> repository = context.lookups().settings().repository(name);
+        if (repository.isEmpty() && !context.lookups().settings().guards(stack).isEmpty()) {
             throw notInForce(stack);
         }
         return repository;

@@ -16,7 +16,6 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.state.StateHead;
-import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.review.derive.ImportDerivation;
@@ -41,8 +40,6 @@ import java.util.stream.Stream;
 public final class HeldElsewhere {
     private static final String RULE = "adopts";
 
-    private final Ports ports;
-
     /** By stack, so that each version of a state is read once while there is memory for it. */
     private final Map<String, SoftReference<Indexed>> states = new ConcurrentHashMap<>();
 
@@ -55,17 +52,14 @@ public final class HeldElsewhere {
         }
     }
 
-    public HeldElsewhere(Ports ports) {
-        this.ports = ports;
-    }
-
     /** Whether any plan could meet an objection: another stack has a state, and has guards or the plan imports. */
     public boolean mayObject(ChangeContext context, boolean imports) {
-        return ports.stateStore().all().stream()
+        return context.lookups().stateStore().all().stream()
                 .filter(other -> new StateView(other).current().isPresent())
                 .map(other -> other.getSpec().stack)
                 .anyMatch(stack -> !stack.equals(context.stack())
-                        && (imports || !ports.settings().guards(stack).isEmpty()));
+                        && (imports
+                                || !context.lookups().settings().guards(stack).isEmpty()));
     }
 
     /** The objections that no approval resolves. */
@@ -84,17 +78,17 @@ public final class HeldElsewhere {
             return List.of();
         }
         Optional<String> lineage = StateImports.source(context)
-                .flatMap(upload -> StateHead.read(ports.stateStore().uploaded(context.stack(), upload)))
+                .flatMap(upload -> StateHead.read(context.lookups().stateStore().uploaded(context.stack(), upload)))
                 .map(StateHead::lineage);
         List<Objection> found = new ArrayList<>();
-        for (StackState other : ports.stateStore().all()) {
+        for (StackState other : context.lookups().stateStore().all()) {
             String stack = other.getSpec().stack;
             new StateView(other)
                     .current()
                     .filter(any -> !stack.equals(context.stack()))
-                    .ifPresent(version -> index(stack, version, reach).ifPresent(theirs -> {
-                        List<Objection> imports = imports(
-                                context.change(), stack, theirs, reach, lineage.equals(Optional.of(version.lineage)));
+                    .ifPresent(version -> index(context, stack, version, reach).ifPresent(theirs -> {
+                        List<Objection> imports =
+                                imports(context, stack, theirs, reach, lineage.equals(Optional.of(version.lineage)));
                         found.addAll(
                                 imports.isEmpty()
                                         ? conflicts(context, other, theirs, reach)
@@ -108,14 +102,16 @@ public final class HeldElsewhere {
     }
 
     /** Empty if the state is unreadable and cannot matter. */
-    private Optional<CloudIndex> index(String stack, StateVersion version, PlanReach reach) {
+    private Optional<CloudIndex> index(ChangeContext context, String stack, StateVersion version, PlanReach reach) {
         try {
             Indexed known = Optional.ofNullable(states.get(stack))
                     .map(SoftReference::get)
                     .filter(it -> it.digest().equals(version.digest))
                     .orElseGet(() -> new Indexed(
                             version.digest,
-                            ports.rounds().resources(ports.stateStore().bytes(version))));
+                            context.lookups()
+                                    .rounds()
+                                    .resources(context.lookups().stateStore().bytes(version))));
             states.put(stack, new SoftReference<>(known));
             return Optional.of(
                     known.resources()
@@ -124,7 +120,8 @@ public final class HeldElsewhere {
                                             "the state of the stack " + stack
                                                     + " cannot be read, so it is unknown whether that stack manages the resources that this plan imports or harms; repair that state")));
         } catch (Stalled e) {
-            if (reach.imported().isEmpty() && ports.settings().guards(stack).isEmpty()) {
+            if (reach.imported().isEmpty()
+                    && context.lookups().settings().guards(stack).isEmpty()) {
                 return Optional.empty();
             }
             throw e;
@@ -133,8 +130,8 @@ public final class HeldElsewhere {
 
     /** @param copy whether the upload is a copy of the other state. Only then does an id alone count, which two accounts may both give out */
     private List<Objection> imports(
-            InfrastructureChange change, String stack, CloudIndex theirs, PlanReach reach, boolean copy) {
-        Catalog catalog = ports.rounds().catalog(List.of());
+            ChangeContext context, String stack, CloudIndex theirs, PlanReach reach, boolean copy) {
+        Catalog catalog = context.lookups().rounds().catalog(List.of());
         return reach.imported().entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
                 .flatMap(one -> {
@@ -145,7 +142,8 @@ public final class HeldElsewhere {
                             .filter(it -> !it.isInTemplate())
                             .filter(it -> copy || target.match(it) == CloudTarget.Match.YES)
                             .limit(1)
-                            .map(it -> objection(change, one.getKey(), stack, Address.configured(it.address())));
+                            .map(it ->
+                                    objection(context.change(), one.getKey(), stack, Address.configured(it.address())));
                 })
                 .toList();
     }
@@ -159,7 +157,7 @@ public final class HeldElsewhere {
                                 .add(harm)));
         return harmed.isEmpty()
                 ? Stream.empty()
-                : GuardingStack.read(ports, context, other).stream()
+                : GuardingStack.read(context, other).stream()
                         .flatMap(owner -> harmed.entrySet().stream()
                                 .flatMap(it -> owner
                                         .against(it.getKey(), it.getValue())

@@ -3,7 +3,7 @@ package dev.holdpoint.reconcile.state;
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.ports.change.ChangeOperation;
-import dev.holdpoint.ports.state.StateStore;
+import dev.holdpoint.ports.state.StateLookup;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.review.derive.ImportDerivation;
@@ -24,7 +24,7 @@ public final class StateImports {
     }
 
     /** The state that the change is planned against: the one that it imports or restores, otherwise the current one. */
-    public static Optional<byte[]> plannedState(ChangeContext context, StateStore stateStore) {
+    public static Optional<byte[]> plannedState(ChangeContext context, StateLookup stateStore) {
         return switch (ChangeOperation.of(context.change())) {
             case ChangeOperation.Apply() ->
                 new StateView(context.state())

@@ -9,6 +9,7 @@ import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.ports.state.StateHead;
+import dev.holdpoint.ports.state.StateLookup;
 import dev.holdpoint.ports.state.StateSerial;
 import dev.holdpoint.ports.state.StateStore;
 import dev.holdpoint.reconcile.context.ChangeContext;
@@ -35,7 +36,7 @@ public final class StateRestores {
     }
 
     /** The state that the restore stores, with its new serial. */
-    static byte[] restored(ChangeContext context, StateStore stateStore) {
+    static byte[] restored(ChangeContext context, StateLookup stateStore) {
         byte[] content = source(context).restore.discards()
                 ? stateStore.bytes(current(context).orElseThrow(() -> new Stalled(NOTHING_TO_KEEP)))
                 : stateStore.uploaded(context.stack(), source(context));
@@ -57,7 +58,7 @@ public final class StateRestores {
      * The state that a restore gives up, if there is one: the current state, or for a discard the outside state. The upload of
      * a discard is empty if the backend has no readable state.
      */
-    public static Optional<byte[]> replaced(ChangeContext context, StateStore stateStore) {
+    public static Optional<byte[]> replaced(ChangeContext context, StateLookup stateStore) {
         return of(context.change())
                 .flatMap(restore -> restore.discards()
                         ? Optional.of(stateStore.uploaded(context.stack(), source(context)))

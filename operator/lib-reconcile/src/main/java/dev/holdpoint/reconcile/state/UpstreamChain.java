@@ -2,8 +2,8 @@ package dev.holdpoint.reconcile.state;
 
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.ports.SettingsSource;
+import dev.holdpoint.ports.state.StateLookup;
 import dev.holdpoint.ports.state.StateOutputs;
-import dev.holdpoint.ports.state.StateStore;
 import dev.holdpoint.ports.state.UpstreamStates;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.review.derive.StackUpstreams;
@@ -23,25 +23,25 @@ import java.util.TreeMap;
  */
 final class UpstreamChain {
     private final SettingsSource settings;
-    private final StateStore states;
+    private final StateLookup states;
     private final StateVersion own;
     private final SortedMap<String, StateVersion> sources = new TreeMap<>();
 
     /** Also true if no source has a stored state. Everything that was read from such a source counts as secret. */
     private boolean hasSources;
 
-    private UpstreamChain(SettingsSource settings, StateStore states, StateVersion own) {
+    private UpstreamChain(SettingsSource settings, StateLookup states, StateVersion own) {
         this.settings = settings;
         this.states = states;
         this.own = own;
     }
 
     /** Empty if the upstream has no state. */
-    static Optional<UpstreamChain> of(SettingsSource settings, StateStore states, String upstream) {
+    static Optional<UpstreamChain> of(SettingsSource settings, StateLookup states, String upstream) {
         return current(states, upstream).map(own -> new UpstreamChain(settings, states, own).withSourcesOf(upstream));
     }
 
-    static Optional<StateVersion> current(StateStore states, String stack) {
+    static Optional<StateVersion> current(StateLookup states, String stack) {
         return states.find(stack).flatMap(state -> new StateView(state).current());
     }
 

@@ -15,6 +15,7 @@ import dev.holdpoint.ports.run.RunApi.Delivery;
 import dev.holdpoint.ports.run.RunApi.Diagnostic;
 import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.ports.run.RunVariables;
+import dev.holdpoint.ports.run.SecretStore;
 import dev.holdpoint.ports.state.StateBackend;
 import dev.holdpoint.ports.state.StateOutputs;
 import dev.holdpoint.ports.state.UpstreamStates;
@@ -45,7 +46,7 @@ public final class UpstreamOutputs {
     /** The summary of the engines' error for a state that does not exist. */
     public static final String NO_STATE = "Unable to find remote state";
 
-    private final Ports ports;
+    private final SecretStore secrets;
 
     /** Digest of the outputs, by the digests of the states that they come from. */
     private final BoundedCache<Sha256> ofState = new BoundedCache<>();
@@ -54,7 +55,7 @@ public final class UpstreamOutputs {
     private final BoundedCache<Map<String, Sha256>> ofPlan = new BoundedCache<>();
 
     public UpstreamOutputs(Ports ports) {
-        this.ports = ports;
+        this.secrets = ports.secrets();
     }
 
     /**
@@ -70,7 +71,7 @@ public final class UpstreamOutputs {
             if (backend(context, name, upstream).isPresent()) {
                 continue;
             }
-            UpstreamChain.of(ports.settings(), ports.stateStore(), name)
+            UpstreamChain.of(context.lookups().settings(), context.lookups().stateStore(), name)
                     .ifPresent(chain -> outputs.put(
                             name, StateOutputs.withSecretMarks(chain.outputs(), secretVariables(name, upstream))));
             bytes += outputs.getOrDefault(name, "").getBytes(StandardCharsets.UTF_8).length;
@@ -114,7 +115,7 @@ public final class UpstreamOutputs {
     private Optional<StateBackend> backend(ChangeContext context, String name, StackSpec upstream) {
         if (upstream.observes()
                 || upstream.existingState == null
-                || UpstreamChain.current(ports.stateStore(), name).isPresent()) {
+                || UpstreamChain.current(context.lookups().stateStore(), name).isPresent()) {
             return StateBackend.of(upstream);
         }
         return RecordedStack.lastObserving(
@@ -125,7 +126,7 @@ public final class UpstreamOutputs {
     private Set<String> secretVariables(String name, StackSpec stack) {
         return stack.secrets == null || stack.secrets.variables == null
                 ? Set.of()
-                : SecretParts.ofGiven(Set.copyOf(StackSecretValues.read(ports.secrets(), name, stack, RunKind.PLAN)
+                : SecretParts.ofGiven(Set.copyOf(StackSecretValues.read(secrets, name, stack, RunKind.PLAN)
                         .variables()
                         .values()));
     }
@@ -150,9 +151,10 @@ public final class UpstreamOutputs {
             return Basis.STANDS;
         }
         for (String name : StackUpstreams.names(context.settings().stack().getSpec())) {
-            Optional<Sha256> now = UpstreamChain.of(ports.settings(), ports.stateStore(), name)
+            Optional<Sha256> now = UpstreamChain.of(
+                            context.lookups().settings(), context.lookups().stateStore(), name)
                     .map(chain -> cached(ofState, chain.key(), () -> digest(chain.outputs())));
-            if (!now.equals(Optional.ofNullable(cached(ofPlan, plan.getSpec().digest, () -> pinned(plan))
+            if (!now.equals(Optional.ofNullable(cached(ofPlan, plan.getSpec().digest, () -> pinned(context, plan))
                             .get(name)))
                     && !isInBackend(context, name)) {
                 return Basis.changed("the outputs of the stack " + name + " changed since it was planned");
@@ -177,11 +179,14 @@ public final class UpstreamOutputs {
     public List<String> outdated(ChangeContext context) {
         return StackUpstreams.names(context.settings().stack().getSpec()).stream()
                 .filter(any -> !ChangeOperation.of(context.change()).storesState())
-                .filter(name -> ports.settings()
+                .filter(name -> context.lookups()
+                        .settings()
                         .stack(name)
                         .map(InfrastructureStack::getSpec)
-                        .filter(upstream ->
-                                ports.settings().repository(upstream.repository).isPresent())
+                        .filter(upstream -> context.lookups()
+                                .settings()
+                                .repository(upstream.repository)
+                                .isPresent())
                         .filter(upstream -> OutsideWrites.isPending(history(context, name, upstream), name))
                         .isPresent())
                 .toList();
@@ -200,7 +205,8 @@ public final class UpstreamOutputs {
     /** Names the upstreams without a state in the engine's error about one, because the engine knows only a file. */
     public Delivery.Unplanned explained(ChangeContext context, Delivery.Unplanned failure) {
         List<String> empty = StackUpstreams.names(context.settings().stack().getSpec()).stream()
-                .filter(name -> UpstreamChain.current(ports.stateStore(), name).isEmpty())
+                .filter(name -> UpstreamChain.current(context.lookups().stateStore(), name)
+                        .isEmpty())
                 .toList();
         String detail = "These upstream stacks have no state yet: " + String.join(", ", empty)
                 + ". Import or apply them first.";
@@ -216,11 +222,14 @@ public final class UpstreamOutputs {
         if (name.equals(context.stack())) {
             throw stalled(context, name, "a stack cannot read itself", "remove it from `upstreams`");
         }
-        InfrastructureStack upstream = ports.settings()
+        InfrastructureStack upstream = context.lookups()
+                .settings()
                 .stack(name)
                 .orElseThrow(() -> stalled(
                         context, name, "there is no such InfrastructureStack", "install it or correct `upstreams`"));
-        switch (ports.settingsVerifier().settings(name, history(context, name, upstream.getSpec())::settings)) {
+        switch (context.lookups()
+                .settingsVerifier()
+                .settings(name, history(context, name, upstream.getSpec())::settings)) {
             case SettingsVerifier.Finding.Missing<SettingsInForce>(var why) ->
                 throw stalled(context, name, why, "correct and sign the settings of " + name);
             case SettingsVerifier.Finding.InForce<SettingsInForce>(var settings) -> {
@@ -243,17 +252,21 @@ public final class UpstreamOutputs {
         if (repository.equals(context.settings().stack().getSpec().repository)) {
             return context.history();
         }
-        ChangeRepository spec = ports.settings()
+        ChangeRepository spec = context.lookups()
+                .settings()
                 .repository(repository)
                 .orElseThrow(() ->
                         stalled(context, name, "its ChangeRepository " + repository + " does not exist", "install it"));
 
-        return ports.ledgers().apply(spec).read(ports.stateStore().find(name).flatMap(LedgerHeads::of));
+        return context.lookups()
+                .ledgers()
+                .apply(spec)
+                .read(context.lookups().stateStore().find(name).flatMap(LedgerHeads::of));
     }
 
-    private Map<String, Sha256> pinned(InfrastructurePlan plan) {
+    private static Map<String, Sha256> pinned(ChangeContext context, InfrastructurePlan plan) {
         Map<String, Sha256> digests = new HashMap<>();
-        PlanBundle.read(ports.plans().bytes(plan))
+        PlanBundle.read(context.lookups().plans().bytes(plan))
                 .ifPresent(bundle ->
                         bundle.upstreams().outputs().forEach((name, outputs) -> digests.put(name, digest(outputs))));
         return digests;

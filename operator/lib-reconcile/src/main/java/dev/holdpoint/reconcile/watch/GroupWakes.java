@@ -7,6 +7,7 @@ import dev.holdpoint.core.flow.GroupFlow;
 import dev.holdpoint.core.flow.GroupMember;
 import dev.holdpoint.core.text.NameList;
 import dev.holdpoint.reconcile.BoundedCache;
+import dev.holdpoint.reconcile.ChangeLookup;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Look;
 import dev.holdpoint.reconcile.Role;
@@ -60,20 +61,20 @@ public final class GroupWakes implements Role {
 
     @Override
     public Look look(InfrastructureChange change) {
-        wakeOthers(change);
+        wakeOthers(change, changes.cached());
         return role.look(change);
     }
 
     @Override
     public Duration reconcile(InfrastructureChange change) {
-        wakeOthers(change);
+        wakeOthers(change, changes);
         return role.reconcile(change);
     }
 
-    private void wakeOthers(InfrastructureChange change) {
+    private void wakeOthers(InfrastructureChange change, ChangeLookup others) {
         String uid = change.getMetadata().getUid();
         if (ChangeGroup.isMember(change) && !told.get(uid).equals(Optional.of(ChangeGroup.progress(change)))) {
-            concerned(ChangeGroup.of(change, changes))
+            concerned(ChangeGroup.of(change, others))
                     .filter(other -> !other.getMetadata().getUid().equals(uid))
                     .forEach(wake);
             told.put(uid, ChangeGroup.progress(change));

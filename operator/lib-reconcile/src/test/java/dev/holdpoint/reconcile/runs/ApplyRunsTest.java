@@ -58,7 +58,7 @@ class ApplyRunsTest {
         change = world.change(Phase.Approved);
         change.getStatus().plan = new PlanStatus();
         change.getStatus().plan.digest = world.shop.template(1).pins().plan().hex();
-        runs = new ApplyRuns(world.runs, date, clock);
+        runs = new ApplyRuns(date, clock);
     }
 
     @AfterEach

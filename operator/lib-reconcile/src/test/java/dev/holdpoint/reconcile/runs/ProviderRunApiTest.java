@@ -32,7 +32,12 @@ class ProviderRunApiTest implements RunApi, Sleeper {
     private Duration slept = Duration.ZERO;
     private final StackSpec stack = PublishedProviders.stack();
     private final ProviderRunApi desk = new ProviderRunApi(
-            this, cache, pod -> Optional.of(new ProviderRunApi.Stack("shop", stack, List::of)), this);
+            this,
+            cache,
+            pod -> assignment(pod)
+                    .map(it -> new ProviderRunApi.Given(
+                            it, Optional.of(new ProviderRunApi.Stack("shop", stack, List::of)))),
+            this);
 
     @Override
     public void sleep(Duration pause) {

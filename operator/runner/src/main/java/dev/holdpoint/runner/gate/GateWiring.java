@@ -26,7 +26,7 @@ public final class GateWiring {
                 ports,
                 new GateDependencies(
                         changes,
-                        new ChangeBranch(new IntakeEdits(), parts.signatures(), ports.settings(), ports.rounds()),
+                        new ChangeBranch(new IntakeEdits(), parts.signatures(), ports.rounds()),
                         new RoundJudge(parts.signatures()),
                         new OutcomeReporter(
                                 changes, new StatusWriter(parts.client(), ports.clock(), (before, after) -> {})),

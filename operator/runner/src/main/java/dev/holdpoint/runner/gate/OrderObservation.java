@@ -57,7 +57,7 @@ final class OrderObservation {
         this.previews = new PreviewCache(ports.rounds());
         this.earlier = new EarlierRounds(
                 ports.rounds(),
-                round -> assignment.earlierPlans().stream()
+                (context, round) -> assignment.earlierPlans().stream()
                         .filter(plan -> Sha256.of(plan).equals(round.pins().plan()))
                         .findFirst()
                         .map(plan -> () -> plan));

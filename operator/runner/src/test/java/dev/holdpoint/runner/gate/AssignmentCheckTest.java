@@ -66,7 +66,7 @@ class AssignmentCheckTest {
                 "OpenTofu", "1.11.14", binary, path, Map.of(), manifest, lock, Optional.empty(), Optional.empty(), 60);
         return AssignmentCheck.problem(
                 given.in(cloud).with(inputs),
-                new ChangeContext(null, settings, null, null, null, null, null, ModuleAccess.NONE),
+                new ChangeContext(null, settings, null, null, null, null, null, ModuleAccess.NONE, null),
                 new ChangeBranch.Standing(
                         "c",
                         "b",
