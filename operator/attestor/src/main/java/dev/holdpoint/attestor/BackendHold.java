@@ -33,7 +33,13 @@ final class BackendHold implements ApplyHold {
 
     private final BackendKeeper keeper;
     private final Clock clock;
-    private final BackgroundChecks<BackendStatus> checks;
+    private final BackgroundChecks<Question, Subject, BackendStatus> checks;
+
+    /** By kind of work, so that a held apply does not discard the answer for the take-in behind it. */
+    private record Question(String stack, Class<? extends Work> kind, boolean release) {}
+
+    private record Subject(
+            Sha256 settings, Optional<String> state, boolean lost, Work work, Optional<Long> releasing) {}
 
     BackendHold(BackendKeeper keeper, Executor background, Clock clock, Clock steady) {
         this.keeper = keeper;
@@ -57,16 +63,14 @@ final class BackendHold implements ApplyHold {
         }
         String stack = context.stack();
         Work work = work(ChangeOperation.of(context.change()));
-        String subject = String.join(
-                " ",
-                context.settings().digest().hex(),
-                new StateView(context.state()).current().map(it -> it.digest).orElse(""),
-                Boolean.toString(new BackendHistory(context.history().proven()).isLost(stack)),
-                work.toString(),
-                releasing.toString());
-        // By kind of work, so that a held apply does not discard the answer for the take-in behind it.
+        Subject subject = new Subject(
+                context.settings().digest(),
+                new StateView(context.state()).current().map(it -> it.digest),
+                new BackendHistory(context.history().proven()).isLost(stack),
+                work,
+                releasing);
         return checks.ask(
-                        stack + " " + work.getClass().getSimpleName() + " " + releasing.isPresent(),
+                        new Question(stack, work.getClass(), releasing.isPresent()),
                         subject,
                         () -> keeper.keep(stack, Optional.of(context.history()), releasing)
                                 .blocks(work),

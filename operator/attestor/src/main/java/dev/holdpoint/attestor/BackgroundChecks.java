@@ -12,12 +12,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Runs the slow check of a hold in the background, one for each stack. A passed check counts for a while, and a failed one is
+ * Runs the slow check of a hold in the background, one for each key. A passed check counts for a while, and a failed one is
  * repeated with the next question.
  *
+ * @param <K> the key, such as a stack
+ * @param <S> the facts that an answer is valid for
  * @param <P> the problem that a check can find
  */
-final class BackgroundChecks<P> {
+final class BackgroundChecks<K, S, P> {
     /** A check delays the ledger's next push, so it waits no longer than this. */
     private static final Duration WAIT = Duration.ofSeconds(1);
 
@@ -25,13 +27,12 @@ final class BackgroundChecks<P> {
     private final Clock steady;
     private final Duration passCounts;
 
-    /** By stack. */
-    private final Map<String, Attempt<P>> attempts = new ConcurrentHashMap<>();
+    private final Map<K, Attempt<S, P>> attempts = new ConcurrentHashMap<>();
 
     private record Answer<P>(Optional<P> problem, Instant at) {}
 
     /** @param earlier the problem before this attempt; it stays in the status while a store hangs */
-    private record Attempt<P>(String subject, CompletableFuture<Answer<P>> answer, Optional<P> earlier) {}
+    private record Attempt<S, P>(S subject, CompletableFuture<Answer<P>> answer, Optional<P> earlier) {}
 
     BackgroundChecks(Executor background, Clock steady, Duration passCounts) {
         this.background = background;
@@ -45,43 +46,43 @@ final class BackgroundChecks<P> {
      * @param subject an answer for another subject does not count
      * @param unfinished the problem while the first check is running
      */
-    Optional<P> ask(String stack, String subject, Supplier<Optional<P>> check, P unfinished) {
-        Optional<Attempt<P>> known = Optional.ofNullable(attempts.get(stack))
-                .filter(it -> it.subject().equals(subject));
-        Attempt<P> attempt =
+    Optional<P> ask(K key, S subject, Supplier<Optional<P>> check, P unfinished) {
+        Optional<Attempt<S, P>> known =
+                Optional.ofNullable(attempts.get(key)).filter(it -> it.subject().equals(subject));
+        Attempt<S, P> attempt =
                 known.filter(this::isUsable).orElseGet(() -> start(subject, known.flatMap(this::problem), check));
-        attempts.put(stack, attempt);
+        attempts.put(key, attempt);
         if (!attempt.answer().isDone()) {
             return Optional.of(attempt.earlier().orElse(unfinished));
         }
         Optional<P> problem = attempt.answer().join().problem();
         if (problem.isPresent()) {
             attempts.put(
-                    stack,
+                    key,
                     new Attempt<>(
                             subject, CompletableFuture.completedFuture(new Answer<>(problem, Instant.MIN)), problem));
         }
         return problem;
     }
 
-    void forget(String stack) {
-        attempts.remove(stack);
+    void forget(K key) {
+        attempts.remove(key);
     }
 
-    private boolean isUsable(Attempt<P> attempt) {
+    private boolean isUsable(Attempt<S, P> attempt) {
         return !attempt.answer().isDone()
                 || (!attempt.answer().isCompletedExceptionally()
                         && steady.instant()
                                 .isBefore(attempt.answer().join().at().plus(passCounts)));
     }
 
-    private Optional<P> problem(Attempt<P> finished) {
+    private Optional<P> problem(Attempt<S, P> finished) {
         return finished.answer().isCompletedExceptionally()
                 ? Optional.empty()
                 : finished.answer().join().problem();
     }
 
-    private Attempt<P> start(String subject, Optional<P> earlier, Supplier<Optional<P>> check) {
+    private Attempt<S, P> start(S subject, Optional<P> earlier, Supplier<Optional<P>> check) {
         CompletableFuture<Answer<P>> answer =
                 CompletableFuture.supplyAsync(() -> new Answer<>(check.get(), steady.instant()), background);
         answer.copy()

@@ -4,6 +4,7 @@ import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.attestor.AttestorObservation.Rendered;
 import dev.holdpoint.attestor.copies.StateCopier;
+import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.flow.WaitReason;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.ports.Stalled;
@@ -26,7 +27,9 @@ final class StateCopyHold implements ApplyHold {
 
     private final StateCopier copier;
     private final Clock clock;
-    private final BackgroundChecks<RuntimeException> copies;
+    private final BackgroundChecks<String, Subject, RuntimeException> copies;
+
+    private record Subject(Sha256 settings, Optional<String> state) {}
 
     StateCopyHold(StateCopier copier, Executor background, Clock clock, Clock steady) {
         this.copier = copier;
@@ -44,8 +47,7 @@ final class StateCopyHold implements ApplyHold {
         String stack = context.stack();
         Optional<StateVersion> current =
                 Optional.ofNullable(context.state().getStatus()).map(status -> status.current);
-        String subject = context.settings().digest() + " "
-                + current.map(version -> version.digest).orElse("");
+        Subject subject = new Subject(context.settings().digest(), current.map(version -> version.digest));
         return copies.ask(
                         stack,
                         subject,
