@@ -1,5 +1,6 @@
 package dev.holdpoint.e2e.forge;
 
+import dev.holdpoint.cli.UserSession;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.ApproverRoster;
@@ -47,6 +48,7 @@ class TakeInHoldTest extends OnTriggeredStack {
 
     private byte[] rendered;
     private long named;
+    private Optional<UserSession.Keyboard> keyboard = Optional.empty();
 
     TakeInHoldTest() {
         super(GitHubRepository::withApps);
@@ -65,7 +67,7 @@ class TakeInHoldTest extends OnTriggeredStack {
         });
         cloneAs("ada").commit("shop/main.tf", BASE).push("main");
         shop.world.stored(applyOutside(BASE));
-        Path outside = Files.writeString(folder.resolve("outside.tfstate"), applyOutside(EDITED));
+        Files.writeString(folder.resolve("outside.tfstate"), applyOutside(EDITED));
         cloneAs("carl").commit("shop/main.tf", EDITED).push("night");
         named = hosted.open("carl", "night", "Larger web", "Applied at night.");
 
@@ -76,23 +78,7 @@ class TakeInHoldTest extends OnTriggeredStack {
             }
             return object;
         });
-        Cli opened = Cli.run(
-                new StateRestoreCommand(),
-                Shop.STACK,
-                "--file",
-                outside.toString(),
-                "--pull-request",
-                "https://github.example/shop/infra/pull/" + named + "/files",
-                "-n",
-                "agents",
-                "--name",
-                "take-in",
-                "--wait",
-                "0",
-                "--kubeconfig",
-                StateCli.on(shop.world.kube, folder).kubeconfig().toString());
-        assertThat(opened.exit()).as(opened.output()).isZero();
-        follow(shop.world.changes().find("agents", "take-in").orElseThrow());
+        requestTakeIn("take-in", "https://github.example/shop/infra/pull/" + named + "/files");
         planAndApprove();
         assertThat(shop.comment()).contains("Pull request " + named + " has the outside edits");
         shop.roles.name(ShopAtWork.POD);
@@ -131,7 +117,12 @@ class TakeInHoldTest extends OnTriggeredStack {
         shop.roles.attest();
         assertHeld();
 
-        resume(Shop.STACK);
+        keyboard = Optional.of((prompt, hidden) -> "");
+        assertThat(resume(Shop.STACK)).contains("This resume ends that wait", "Nothing was signed");
+        assertThat(awaited()).containsExactly(named);
+
+        keyboard = Optional.empty();
+        assertThat(resume(Shop.STACK)).startsWith("Warning: after its take-in");
         attestUntil("the order", () -> shop.status().phase == Phase.Approved);
     }
 
@@ -145,6 +136,47 @@ class TakeInHoldTest extends OnTriggeredStack {
         assertThat(shop.status().phase).as(shop.status().message).isEqualTo(Phase.Approved);
     }
 
+    @Test
+    void a_take_in_is_refused_if_its_pull_request_cannot_have_the_edits() throws IOException {
+        Files.writeString(folder.resolve("outside.tfstate"), applyOutside(BASE.replace("small", "huge")));
+        cloneAs("dora").commit("other/README", "Typo\n").push("docs");
+        long docs = hosted.open("dora", "docs", "Fix a typo", "");
+        hosted.merge("ada", docs);
+        hosted.merge("ada", named);
+
+        for (long number : List.of(docs, 999L)) {
+            String problem = number == docs ? "is already merged" : "does not exist";
+            requestTakeIn("take-in-" + number, Long.toString(number));
+            shop.roles.control();
+            shop.roles.control();
+            assertThat(shop.status().phase).isEqualTo(Phase.Refused);
+            assertThat(shop.status().findings.getFirst().saw).contains("pull request " + number + ", which " + problem);
+        }
+
+        requestTakeIn("merged-by-hand", Long.toString(named));
+        planAndApprove();
+    }
+
+    private void requestTakeIn(String name, String pullRequest) throws IOException {
+        Cli opened = Cli.run(
+                new StateRestoreCommand(),
+                Shop.STACK,
+                "--file",
+                folder.resolve("outside.tfstate").toString(),
+                "--pull-request",
+                pullRequest,
+                "-n",
+                "agents",
+                "--name",
+                name,
+                "--wait",
+                "0",
+                "--kubeconfig",
+                StateCli.on(shop.world.kube, folder).kubeconfig().toString());
+        assertThat(opened.exit()).as(opened.output()).isZero();
+        follow(shop.world.changes().find("agents", name).orElseThrow());
+    }
+
     private void assertHeld() {
         assertThat(shop.status().phase).isEqualTo(Phase.AwaitingApproval);
         assertThat(shop.status().waiting.reason).as(shop.status().message).isEqualTo("TakeIn");
@@ -156,7 +188,7 @@ class TakeInHoldTest extends OnTriggeredStack {
         Path clone = Files.createTempDirectory(folder, "clone");
         Processes.must(clone, "git", "clone", "-q", hosted.folder().toString(), ".");
         Cli run = Cli.run(
-                new PauseCommand(Cli.session(Map.of(), Optional.empty()), false),
+                new PauseCommand(Cli.session(Map.of(), keyboard), false),
                 Stream.concat(
                                 Stream.of(stack),
                                 Stream.of(

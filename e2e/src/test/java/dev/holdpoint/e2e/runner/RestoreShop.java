@@ -1,5 +1,9 @@
 package dev.holdpoint.e2e.runner;
 
+import java.time.Duration;
+import dev.holdpoint.api.ChangePolicy;
+import dev.holdpoint.api.FreezeSpec;
+import dev.holdpoint.cli.UserSession;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -55,6 +59,8 @@ public final class RestoreShop implements AutoCloseable {
 
     final ShopWorld world;
     ShopAtWork shop;
+    Map<String, String> environment = Map.of("AWS_ACCESS_KEY_ID", "none", "AWS_SECRET_ACCESS_KEY", "none");
+    Optional<UserSession.Keyboard> keyboard = Optional.empty();
     private final Path folder;
     private final Path kubeconfig;
     private byte[] rendered;
@@ -64,11 +70,17 @@ public final class RestoreShop implements AutoCloseable {
     }
 
     RestoreShop(Path folder, String configuration, Consumer<StackSpec> adjust) throws IOException {
+        this(folder, configuration, adjust, world -> {});
+    }
+
+    /** @param earlier runs while the first versions of the settings are in force */
+    RestoreShop(Path folder, String configuration, Consumer<StackSpec> adjust, Consumer<ShopWorld> earlier) throws IOException {
         this.folder = folder;
         world = new ShopWorld(Files.createDirectory(folder.resolve("world")));
         Files.writeString(world.clone.resolve("shop/main.tf"), configuration);
         world.commit("ada", "Configure");
         Processes.must(world.clone, "git", "push", "-q", "origin", "HEAD:main");
+        earlier.accept(world);
         ApproverRoster roster = world.shop.roster(2);
         roster.getSpec().people = Stream.concat(roster.getSpec().people.stream(), Stream.of(person()))
                 .toList();
@@ -137,6 +149,29 @@ public final class RestoreShop implements AutoCloseable {
         });
     }
 
+    /** Signs the next version of the stack. */
+    void sign(Consumer<StackSpec> edit) {
+        InfrastructureStack stack = world.kube.client().resource(world.shop.stack(1)).require();
+        stack.getSpec().version++;
+        stack.getSpec().signatures = null;
+        edit.accept(stack.getSpec());
+        world.git.append(world.shop.settings(stack, "ada", "ben"));
+        world.kube.client().resource(stack).update();
+    }
+
+    /** Signs a policy with a freeze that has begun. */
+    void freeze(int edition) {
+        FreezeSpec freeze = new FreezeSpec();
+        freeze.from = Shop.NOW.minus(Duration.ofDays(1)).toString();
+        freeze.until = Shop.NOW.plus(Duration.ofDays(1)).toString();
+        freeze.reason = "Black Friday";
+        ChangePolicy policy = world.shop.policy(3);
+        policy.getSpec().edition = edition;
+        policy.getSpec().freezes = List.of(freeze);
+        world.git.append(world.shop.settings(policy, "ada", "ben"));
+        world.kube.client().resource(policy).update();
+    }
+
     void guard(String address) {
         DeletionGuard guard = world.shop.guard(1, address);
         world.git.append(world.shop.settings(guard, "ada", "ben"));
@@ -184,7 +219,7 @@ public final class RestoreShop implements AutoCloseable {
     Cli restore(String... arguments) {
         return Cli.run(
                 new StateRestoreCommand(Cli.session(
-                        Map.of("AWS_ACCESS_KEY_ID", "none", "AWS_SECRET_ACCESS_KEY", "none"), Optional.empty())),
+                        environment, keyboard)),
                 Stream.concat(
                                 Stream.of(
                                         Shop.STACK,
@@ -228,6 +263,12 @@ public final class RestoreShop implements AutoCloseable {
 
     /** Returns the apply pod's assignment. */
     Assignment approve(String... typed) {
+        vote(typed);
+        shop.name(ShopAtWork.POD);
+        return shop.assignment();
+    }
+
+    void vote(String... typed) {
         assertThat(status().phase).as(status().message).isEqualTo(Phase.AwaitingApproval);
         shop.render(this::render);
         shop.vote("ada", 1, "approve", List.of(typed));
@@ -235,8 +276,6 @@ public final class RestoreShop implements AutoCloseable {
         assertThat(status().phase).as("one approval is not enough").isEqualTo(Phase.AwaitingApproval);
         shop.vote("ben", 1, "approve", List.of(typed));
         shop.attest();
-        shop.name(ShopAtWork.POD);
-        return shop.assignment();
     }
 
     private Delivery render(Assignment given) {

@@ -1,5 +1,11 @@
 package dev.holdpoint.e2e.runner;
 
+import dev.holdpoint.testing.Processes;
+import dev.holdpoint.core.ledger.PodIntended;
+import dev.holdpoint.reconcile.ShopWorld;
+import dev.holdpoint.api.ObserveSpec;
+import dev.holdpoint.api.CapabilitiesSpec;
+import dev.holdpoint.api.StackTrigger;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -191,6 +197,98 @@ final class StateTakeInTest {
                 .doesNotContain("No changes");
         place.complete(place.approve());
         assertThat(place.current()).isEqualTo(withSerial(aliased, serial(aliased) + 1));
+    }
+
+    @Test
+    void from_edition_3_a_freeze_does_not_hold_a_take_in() throws IOException {
+        place.freeze(3);
+        place.open("--file", file(outside));
+        place.plan();
+
+        assertThat(place.complete(place.approve()).outside()).isPresent();
+
+        place.open("--serial", Long.toString(serial(cluster)));
+        place.plan();
+        place.vote();
+        assertThat(place.status().message).as("another restore").contains("Black Friday");
+    }
+
+    @Test
+    void in_edition_2_a_freeze_holds_a_take_in() throws IOException {
+        place.freeze(2);
+        place.open("--file", file(outside));
+        place.plan();
+        place.vote();
+
+        assertThat(place.status().message).contains("Black Friday");
+    }
+
+    @Test
+    void a_take_in_without_a_pull_request_says_so_first_and_asks_a_person() throws IOException {
+        assertFails(Exit.BAD_INPUT, "replace NUMBER", "--file", file(outside), "--pull-request", "NUMBER");
+        assertThat(place.restore("--file", file(outside), "--name", "script").output())
+                .containsSubsequence("the next apply may undo them", "Change: agents/script");
+
+        place.keyboard = Optional.of((prompt, hidden) -> "#12");
+        place.restore("--file", file(outside), "--name", "person");
+
+        assertThat(place.changes())
+                .extracting(it -> it.getMetadata().getName() + " " + it.getSpec().source.state.restore.pullRequest)
+                .containsExactlyInAnyOrder("script null", "person 12");
+    }
+
+    @Test
+    void after_a_second_cutover_the_authors_of_the_pipelines_commits_approve_the_take_in_once() throws IOException {
+        place.close();
+        place = new RestoreShop(Files.createDirectory(folder.resolve("applied")), BASE, stack -> {}, StateTakeInTest::recordApply);
+        place.store(Shop.STACK, cluster);
+        place.sign(stack -> {
+            stack.triggers = List.of(StackTrigger.BaseBranch);
+            stack.capabilities = new CapabilitiesSpec();
+        });
+        place.sign(stack -> {
+            stack.observe = new ObserveSpec();
+            stack.observe.backend = "s3";
+        });
+        bothCommit("queue");
+        place.sign(stack -> stack.observe = null);
+
+        place.open("--file", file(outside));
+        place.plan();
+        assertThat(place.published("REVIEW.md")).doesNotContain("unapplied");
+        place.complete(place.approve());
+
+        bothCommit("later");
+        place.open("--file", file(withSerial(outside, 40)));
+        place.plan();
+        assertThat(place.published("REVIEW.md")).contains("includes 2 unapplied commits", "authors cannot approve");
+    }
+
+    /** The ledger says that Holdpoint applied the base branch. */
+    private static void recordApply(ShopWorld world) {
+        world.shop.changeCommit = world.git.atServer("rev-parse", "main");
+        PlanApproved order = (PlanApproved) world.shop.approved(world.shop.template("first", "first", 1), 1, "ada");
+        world.git.append(
+                world.shop.vote("ada", "approve", order.template()),
+                order,
+                new PodIntended(order.place(), "a-pod"),
+                new ChangeEnded(
+                        ChangeEnded.End.APPLIED,
+                        new ChangeEnded.Subject("agents/first", "first", 1),
+                        Optional.of(new ChangeEnded.Order(order.place(), order.plan())),
+                        Optional.empty(),
+                        Optional.empty(),
+                        ""));
+    }
+
+    private void bothCommit(String name) throws IOException {
+        Path clone = place.world.clone;
+        Processes.must(clone, "git", "pull", "-q", "origin", "main");
+        for (String author : List.of("ada", "ben")) {
+            Files.writeString(clone.resolve("shop/" + name + "-" + author + ".tf"), "# " + author + "\n");
+            place.world.commit(author, name);
+        }
+        Processes.must(clone, "git", "push", "-q", "origin", "HEAD:main");
     }
 
     @Test

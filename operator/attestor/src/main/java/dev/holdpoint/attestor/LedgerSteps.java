@@ -4,6 +4,7 @@ import dev.holdpoint.attestor.AttestorObservation.Counted;
 import dev.holdpoint.attestor.AttestorObservation.InContext;
 import dev.holdpoint.attestor.AttestorObservation.Ordered;
 import dev.holdpoint.attestor.AttestorObservation.Rendered;
+import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.core.approval.Approval;
 import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Ballot;
@@ -141,7 +142,7 @@ final class LedgerSteps {
 
     /** An order gets its number only when the calendar is open, so that others do not queue behind it. */
     private Optional<Outcome> closed(ChangeContext context) {
-        return Calendars.closed(context.settings().policySpecs(), ports.clock().instant())
+        return Calendars.closed(context.settings().policySpecs(), ChangeOperation.of(context.change()), ports.clock().instant())
                 .map(closed -> {
                     String why = "approved, and not applied yet: " + Calendars.words(closed);
                     return closed.opens()

@@ -9,6 +9,7 @@ import dev.holdpoint.reconcile.runs.RunReports;
 record ControllerDependencies(
         ChangeBranch branches,
         RejectedPushes pushes,
+        TakeInPullRequests takeIns,
         RoundReader rounds,
         RunReports reports,
         StackQueue stackQueue,

@@ -86,7 +86,7 @@ final class StackQueue {
     /** The pod of an order that was queued beyond its apply window would refuse it. */
     Optional<QueuePosition> afterWindow(ChangeContext context) {
         List<PolicySpec> policies = context.settings().policySpecs();
-        return Calendars.closed(policies, clock.instant())
+        return Calendars.closed(policies, ChangeOperation.of(context.change()), clock.instant())
                 .filter(any -> Calendars.closed(policies, clock.instant().minus(TO_MARK))
                         .isPresent())
                 .map(closed -> new QueuePosition.Busy(

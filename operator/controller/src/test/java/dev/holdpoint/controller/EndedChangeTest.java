@@ -2,6 +2,7 @@ package dev.holdpoint.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.api.ApprovalStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.LockStatus;
@@ -58,6 +59,7 @@ class EndedChangeTest {
         ControllerDependencies parts = new ControllerDependencies(
                 world.branches(),
                 new RejectedPushes(world.branches()),
+ new TakeInPullRequests(Forges.NONE),
                 new RoundReader(world.ports(), new RenderCache()),
                 new RunReports(),
                 new StackQueue(world.changes(), world.ports().clock(), 3),

@@ -2,6 +2,7 @@ package dev.holdpoint.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.api.GitSource;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
@@ -62,6 +63,7 @@ class PlanningChangeTest {
         ControllerDependencies parts = new ControllerDependencies(
                 world.branches(),
                 new RejectedPushes(world.branches()),
+ new TakeInPullRequests(Forges.NONE),
                 new RoundReader(world.ports(), new RenderCache()),
                 new RunReports(),
                 new StackQueue(world.changes(), world.ports().clock(), 3),

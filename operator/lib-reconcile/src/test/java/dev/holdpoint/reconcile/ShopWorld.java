@@ -312,8 +312,11 @@ public final class ShopWorld implements AutoCloseable {
     }
 
     /** Records the stack's first order as a take-in that names this pull request. */
-    public void takeIn(long pullRequest) {
-        PlanApproved order = (PlanApproved) shop.approved(shop.template("take-in", "take-in", 1), 1);
+    public void takeIn(long pullRequest, String... approvers) {
+        PlanApproved order = (PlanApproved) shop.approved(shop.template("take-in", "take-in", 1), 1, approvers);
+        for (String approver : approvers) {
+            git.append(shop.vote(approver, "approve", order.template()));
+        }
         git.append(
                 order,
                 new PodIntended(order.place(), "a-pod"),

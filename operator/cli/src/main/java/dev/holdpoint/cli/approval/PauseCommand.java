@@ -1,5 +1,9 @@
 package dev.holdpoint.cli.approval;
 
+import picocli.CommandLine.Option;
+import dev.holdpoint.core.ledger.Chain;
+import dev.holdpoint.core.approval.SignedTag;
+import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
@@ -31,9 +35,9 @@ import picocli.CommandLine.Parameters;
         description = {
             "After `pause`, no further apply starts until somebody runs `resume`. A running apply, plans and approvals go on. Anyone who may"
                     + " approve the stack can sign either. Needs a clone, but no cluster.",
-            "On a stack that is not paused, `resume STACK` ends the wait for the pull request that a take-in named.",
+            "On a stack that is not paused, `resume STACK` ends the wait for the pull request that a take-in named. At a terminal, it asks first.",
             "After the lock of the stack's backend was removed, `resume STACK` lets Holdpoint take it again.",
-            "Exit 0 when the ledger has the request; 2 for bad input; 4 when you may not ask; 5 when it is not recorded yet; 6 when the"
+            "Exit 0 when the ledger has the request; 2 for bad input; 3 when you decline; 4 when you may not ask; 5 when it is not recorded yet; 6 when the"
                     + " remote does not let you push."
         })
 public final class PauseCommand extends CliCommand {
@@ -41,6 +45,9 @@ public final class PauseCommand extends CliCommand {
 
     @Parameters(paramLabel = "STACK", arity = "0..1", description = "default: all stacks of this clone's repository")
     private String stack = InterventionRequest.ALL_STACKS;
+
+    @Option(names = "--yes", description = "do not ask before a resume ends the wait for a take-in's pull request")
+    private boolean yes;
 
     @Mixin
     private InterventionOptions options = new InterventionOptions();
@@ -76,6 +83,10 @@ public final class PauseCommand extends CliCommand {
             sayAwaited(awaited, before);
             return Exit.DONE;
         }
+        if (!confirmsEndOfWait(before)) {
+            terminal.say("Nothing was signed. " + stack + " still waits.");
+            return Exit.HUMANS;
+        }
         InterventionRequest request = new InterventionRequest(action, stack, before.head(), reason);
         String ref = InterventionOptions.publish(
                 signer, before, request, stack, signer.emptyCommit("Pause or resume applies"));
@@ -108,6 +119,37 @@ public final class PauseCommand extends CliCommand {
         return Exit.DONE;
     }
 
+    /** A resume that was printed for a pause or a lost lock may be pasted after that has ended. A script is only warned. */
+    private boolean confirmsEndOfWait(History ledger) {
+        if (action != Action.RESUME || isAll()) {
+            return true;
+        }
+        Set<Long> numbers = new TakeIns(ledger).awaited(stack);
+        Fact resume = new Intervention(
+                action,
+                "you",
+                stack,
+                Optional.empty(),
+                new Intervention.Evidence.Tag(new SignedTag("refs/tags/unsigned", new byte[0])));
+        if (numbers.isEmpty()
+                || !new TakeIns(Chain.expecting(ledger, user.clock().instant(), List.of(resume)))
+                        .awaited(stack)
+                        .isEmpty()) {
+            return true;
+        }
+        terminal.say("Warning: after its take-in, " + stack + " waits for " + pullRequests(numbers)
+                + ". This resume ends that wait, and the next apply may then undo the edits that were applied outside Holdpoint.");
+        return !terminal.isInteractive()
+                || yes
+                || terminal.prompt("End the wait? [y/N] ")
+                        .filter(it -> it.strip().matches("(?i)y|yes"))
+                        .isPresent();
+    }
+
+    private static String pullRequests(Set<Long> numbers) {
+        return numbers.stream().map(it -> "pull request " + it).collect(Collectors.joining(" and "));
+    }
+
     /** The stacks whose applies wait for the pull request of a take-in. */
     private static Map<String, Set<Long>> awaited(History ledger, List<String> stacks) {
         Map<String, Set<Long>> awaited = new TreeMap<>();
@@ -119,7 +161,7 @@ public final class PauseCommand extends CliCommand {
     /** Only a resume that names the stack, and ends nothing else, ends that wait. */
     private void sayAwaited(Map<String, Set<Long>> awaited, History now) {
         awaited.forEach((name, numbers) -> {
-            String pulls = numbers.stream().map(it -> "pull request " + it).collect(Collectors.joining(" and "));
+            String pulls = pullRequests(numbers);
             terminal.say(
                     !new TakeIns(now).awaited(name).isEmpty()
                             ? "After its take-in, " + name + " still waits for " + pulls + ". To end that wait, run: "

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.doctor;
 
+import dev.holdpoint.core.backend.BackendStatus;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Stage;
@@ -50,7 +51,7 @@ final class CopyFindings {
 
     private static Optional<Finding> withoutCopies(String repository, List<InfrastructureStack> stacks) {
         List<String> names = stacks.stream()
-                .filter(it -> it.getSpec().stage == Stage.Production)
+                .filter(it -> it.getSpec().stage == Stage.Production && !isWrittenBack(it))
                 .map(it -> it.getMetadata().getName())
                 .sorted()
                 .toList();
@@ -62,6 +63,14 @@ final class CopyFindings {
                         + names.stream().limit(NAMED).collect(Collectors.joining(", "))
                         + (names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : ""),
                 "set spec.stateCopies of ChangeRepository " + repository + " (docs/operate/disaster-recovery.md)"));
+    }
+
+    /** {@code recover} can rebuild a stack from a backend that the attestor keeps current. */
+    private static boolean isWrittenBack(InfrastructureStack stack) {
+        return stack.getSpec().backend != null
+                && CopyHealth.condition(stack, BackendStatus.CONDITION)
+                        .filter(it -> it.getStatus().equals("True"))
+                        .isPresent();
     }
 
     private static Optional<Finding> problem(InfrastructureStack stack) {

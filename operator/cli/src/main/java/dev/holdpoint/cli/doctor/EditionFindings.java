@@ -13,7 +13,8 @@ final class EditionFindings {
 
     /** Each entry completes "Edition 3 would". */
     private static final List<String> THIRD =
-            List.of("take newly listed types that store no data, such as monitors and routes, out of guards on `Data`");
+            List.of("take newly listed types that store no data, such as monitors and routes, out of guards on `Data`",
+ "let a take-in pass a freeze or a closed window");
 
     private EditionFindings() {}
 

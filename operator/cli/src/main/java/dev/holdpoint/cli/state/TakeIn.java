@@ -50,6 +50,7 @@ record TakeIn(RestoreSource source, byte[] upload) {
             throw UserError.refused("the cluster has no state of " + request.stack()
                     + " to keep. Take the object in with `--from-backend`, or correct spec.backend.");
         }
+        options.askForPullRequest(terminal);
         Optional<StateFile> file = Optional.ofNullable(options.file).map(StateFile::readOutside);
         Optional<byte[]> object = backend.flatMap(it -> {
             try (BackendStore store = stores.apply(it)) {

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.state;
 
+import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.UserError;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -10,7 +11,7 @@ import picocli.CommandLine.Option;
 final class TakeInOptions {
     @Option(
             names = "--from-backend",
-            description = "take in the state object at the stack's spec.backend, read with your AWS credentials")
+            description = "take in the state object at the stack's spec.backend, read with your AWS login or --aws-profile")
     boolean fromBackend;
 
     @Option(
@@ -53,11 +54,27 @@ final class TakeInOptions {
         }
     }
 
+    /** Says beforehand that nothing will be held, and lets a person at a terminal still name the pull request. */
+    void askForPullRequest(UserTerminal terminal) {
+        if (pullRequest == null && !discard) {
+            terminal.say("No pull request is named. Unless the base branch has the edits that were applied outside Holdpoint,"
+                    + " the next apply may undo them.");
+            pullRequest = terminal.prompt("Pull request with those edits, or Enter for none: ")
+                    .filter(it -> !it.isBlank())
+                    .orElse(null);
+            check();
+        }
+    }
+
     Optional<Long> pullRequest() {
         return Optional.ofNullable(pullRequest).map(text -> {
             Matcher number = Pattern.compile(
                             "(?:[#!]?|https?://\\S+/(?:pulls?|merge_requests)/)([1-9][0-9]{0,15})(?:[/#?]\\S*)?")
                     .matcher(text.strip());
+            if (text.equals("NUMBER")) {
+                throw UserError.badInputLine("replace NUMBER with the pull request that has the edits that were applied outside"
+                        + " Holdpoint. If the base branch has them already, leave --pull-request out");
+            }
             if (!number.matches()) {
                 throw UserError.badInputLine(
                         "--pull-request takes the number or the URL of a pull request, such as 12, and not '" + text

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.doctor;
 
+import dev.holdpoint.api.BackendSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.ChangeRepository;
@@ -31,8 +32,14 @@ class CopyFindingsTest {
                 .singleElement()
                 .matches(it -> it.well() && it.remedy().isPresent() && it.what().endsWith(": shop"));
 
-        repository.getSpec().stateCopies = new StateCopiesSpec();
+        stack.getSpec().backend = new BackendSpec();
         stack.setStatus(new SettingsStatus());
+        assertThat(CopyFindings.of(List.of(repository), List.of(stack))).hasSize(1);
+        stack.getStatus().conditions =
+                List.of(new ConditionBuilder().withType("BackendKept").withStatus("True").build());
+        assertThat(CopyFindings.of(List.of(repository), List.of(stack))).isEmpty();
+
+        repository.getSpec().stateCopies = new StateCopiesSpec();
         stack.getStatus().conditions = List.of(new ConditionBuilder()
                 .withType(CopyHealth.COPIED)
                 .withStatus("False")

@@ -12,6 +12,9 @@ public record BackendStatus(Reason reason, String message, Optional<String> comm
     /** The type of the stack's condition. */
     public static final String CONDITION = "BackendKept";
 
+    /** Only the person who applied knows the number. Pasted as it is, the command asks for it and changes nothing. */
+    private static final String PULL_REQUEST = " --pull-request NUMBER";
+
     /** The reason of the stack's condition. */
     public enum Reason {
         CURRENT("Current", true),
@@ -133,22 +136,39 @@ public record BackendStatus(Reason reason, String message, Optional<String> comm
                     found + ", so the cluster's last state was not written there. To leave the object as it is, remove"
                             + " spec.backend and any lock of Holdpoint. Otherwise remove spec.observe, and take the object in");
         }
-        String takeIn = "holdpoint state restore " + seen.settings().stack()
-                + (missing ? " --from-backend --discard" : " --from-backend");
+        if (missing) {
+            String discard = takeIn(seen) + " --discard";
+            return new BackendStatus(
+                    Reason.FOREIGN_WRITE,
+                    found + ". To write the cluster's state there again, run `" + discard + "`",
+                    Optional.of(discard));
+        }
+        // Before Holdpoint kept the backend, the team's pipeline wrote it, from the base branch.
+        if (!seen.standing().started()) {
+            return new BackendStatus(
+                    Reason.FOREIGN_WRITE,
+                    found + ". Take it in with `" + takeIn(seen) + "`, and add --pull-request if the base branch lacks"
+                            + " edits that were applied. Or add --discard to keep the cluster's state",
+                    Optional.of(takeIn(seen)));
+        }
+        String takeIn = takeIn(seen) + PULL_REQUEST;
         return new BackendStatus(
                 Reason.FOREIGN_WRITE,
-                found
-                        + (missing
-                                ? ". To write the cluster's state there again, run `" + takeIn + "`"
-                                : ". Take it in with `" + takeIn + "`, or add --discard to keep the cluster's state"),
+                found + ". Open a pull request with the edits that were applied, or the next apply may undo them."
+                        + " Then take the state in with `" + takeIn + "`. Leave --pull-request out if the base branch has"
+                        + " those edits, or use --discard to keep the cluster's state",
                 Optional.of(takeIn));
+    }
+
+    private static String takeIn(BackendSnapshot seen) {
+        return "holdpoint state restore " + seen.settings().stack() + " --from-backend";
     }
 
     static BackendStatus staleTakeIn(BackendSnapshot seen) {
         return new BackendStatus(
                 Reason.FOREIGN_WRITE,
                 seen.settings().address()
-                        + " is not the object that this take-in names. Withdraw it, and run `holdpoint state restore "
-                        + seen.settings().stack() + " --from-backend` again");
+                        + " is not the object that this take-in names. Cancel the take-in with the comment `/holdpoint cancel`"
+                        + " or with `holdpoint cancel`, and request it again with `" + takeIn(seen) + PULL_REQUEST + "`");
     }
 }

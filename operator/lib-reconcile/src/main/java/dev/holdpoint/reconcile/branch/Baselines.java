@@ -1,5 +1,7 @@
 package dev.holdpoint.reconcile.branch;
 
+import dev.holdpoint.ports.change.ChangeOperation;
+import dev.holdpoint.settings.HandBacks;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.flow.Objection;
@@ -81,9 +83,17 @@ public final class Baselines {
     }
 
     private static Optional<AppliedCommit> last(ChangeContext context) {
-        return UnappliedCommits.areTracked(stack(context)) || ChangeGroup.isFollowUp(context.change())
+        return (UnappliedCommits.areTracked(stack(context)) || ChangeGroup.isFollowUp(context.change())) && !importsAgain(context)
                 ? AppliedCommit.of(context, context.stack())
                 : Optional.empty();
+    }
+
+    /** Whether the change takes in what the team's pipeline applied after a hand-back. Like an import, it has no unapplied commits. */
+    private static boolean importsAgain(ChangeContext context) {
+        return ChangeOperation.of(context.change()) instanceof ChangeOperation.Restore restore
+                && restore.from().takesIn()
+                && !restore.from().discards()
+                && HandBacks.isOpen(context.stack(), context.history().proven());
     }
 
     /** Empty if it cannot be read. */

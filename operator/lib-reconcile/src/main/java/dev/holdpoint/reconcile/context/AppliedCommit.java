@@ -1,5 +1,6 @@
 package dev.holdpoint.reconcile.context;
 
+import dev.holdpoint.settings.HandBacks;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
@@ -14,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The commit last applied to a stack, as the ledger records it. A state import counts as an apply; a restore and a failed or partial apply do not.
+ * The commit last applied to a stack, as the ledger records it. A state import counts as an apply, and so does the first take-in after a hand-back; another restore and a failed or partial apply do not.
  *
  * @param archive the head of {@link RefNames#APPLIED}, which keeps the change commit after a squash or a rebase
  */
@@ -53,7 +54,7 @@ public record AppliedCommit(String changeCommit, Optional<String> mergeCommit, O
                                         refs.at(RefNames.APPLIED))));
             } else if (entry.fact() instanceof ChangeEnded ended
                     && history.isFullApply(ended)
-                    && ended.restoredFrom().isEmpty()) {
+                    && HandBacks.appliesCommit(ended, entry, entries)) {
                 ended.order()
                         .flatMap(order -> history.approval(order.place()))
                         .ifPresent(approved -> last.put(

@@ -1,5 +1,7 @@
 package dev.holdpoint.review.derive;
 
+import dev.holdpoint.core.verdict.input.Edition;
+import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.api.DayName;
 import dev.holdpoint.api.FreezeSpec;
 import dev.holdpoint.api.PolicySpec;
@@ -26,6 +28,14 @@ public final class Calendars {
     /** Why nothing may be applied at a moment, and until when. */
     public static Optional<Calendar.Closed> closed(List<PolicySpec> policies, Instant at) {
         return Calendar.closed(policies.stream().map(Calendars::of).toList(), at);
+    }
+
+    /** The same for one change. From edition 3 a take-in passes: it changes no infrastructure, and the backend is unlocked until it ends. */
+    public static Optional<Calendar.Closed> closed(List<PolicySpec> policies, ChangeOperation operation, Instant at) {
+        boolean exempt = operation instanceof ChangeOperation.Restore restore
+                && restore.from().takesIn()
+                && EffectivePolicies.edition(policies).includes(Edition.THIRD);
+        return exempt ? Optional.empty() : closed(policies, at);
     }
 
     /** For people, with the moment at which it opens again. */

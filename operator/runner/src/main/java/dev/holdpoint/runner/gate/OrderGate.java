@@ -1,5 +1,6 @@
 package dev.holdpoint.runner.gate;
 
+import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.OrderStatus;
@@ -111,7 +112,7 @@ final class OrderGate implements ApplyGate {
         if (order == null) {
             return Optional.of("the ledger does not authorize this pod to apply the plan");
         }
-        Optional<String> closed = closed(before.context().settings().policySpecs());
+        Optional<String> closed = closed(before.context());
         if (closed.isPresent()) {
             return closed;
         }
@@ -146,9 +147,10 @@ final class OrderGate implements ApplyGate {
     }
 
     /** The attestor looked at the calendar before it numbered the order; this is for a pod that came much later. */
-    private Optional<String> closed(List<PolicySpec> policies) {
+    private Optional<String> closed(ChangeContext context) {
+ List<PolicySpec> policies = context.settings().policySpecs();
         Instant now = ports.clock().instant();
-        return Calendars.closed(policies, now)
+        return Calendars.closed(policies, ChangeOperation.of(context.change()), now)
                 .filter(still -> Calendars.closed(policies, now.minus(TO_START)).isPresent())
                 .map(still -> "it was approved and started too late: " + Calendars.words(still));
     }
