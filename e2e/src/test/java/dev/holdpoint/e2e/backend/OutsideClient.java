@@ -54,6 +54,10 @@ record OutsideClient(MotoBackends moto, String key) {
         put("", "Info", LOCK);
     }
 
+    void lockTable(String json) {
+        put("", "Info", json);
+    }
+
     void write(String state) {
         moto.s3.putObject(it -> it.bucket(BUCKET).key(key), RequestBody.fromString(state));
         put("-md5", "Digest", md5(state));

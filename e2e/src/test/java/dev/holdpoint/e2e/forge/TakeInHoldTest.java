@@ -1,6 +1,5 @@
 package dev.holdpoint.e2e.forge;
 
-import dev.holdpoint.cli.UserSession;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.ApproverRoster;
@@ -9,6 +8,7 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
 import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.approval.PauseCommand;
 import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.cli.state.StateRestoreCommand;

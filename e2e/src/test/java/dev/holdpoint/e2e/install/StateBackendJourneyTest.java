@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.install;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.devtools.cluster.Command;
 import dev.holdpoint.devtools.cluster.TextFile;
 import dev.holdpoint.devtools.cluster.Wait;
 import dev.holdpoint.e2e.docs.DocPage;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A team moves in with its states in a bucket, handles an emergency, and leaves again, on pods and MinIO. People type the commands of the
+ * A team moves in with its states in a bucket, handles two emergencies in a row, and leaves again, on pods and MinIO. People type the commands of the
  * manual and those that Holdpoint prints. The stacks use OpenTofu, and a laptop and another repository use Terraform.
  */
 class StateBackendJourneyTest extends OnTeamBucket {
@@ -36,8 +37,10 @@ class StateBackendJourneyTest extends OnTeamBucket {
             moveIn();
             anotherRepositorySeesTheAppliedOutput();
             aLaptopCannotDestroy();
-            onCallAppliesWhileHoldpointIsDown();
-            theEmergencyComesBackThroughHoldpoint();
+            onCallAppliesTwoCommitsWhileHoldpointIsDown();
+            String first = comeBack("311", "terraform_data.standby", "terraform_data.dns");
+            onCallAppliesAgainBeforeTheFirstPullRequestIsMerged(first);
+            oneMergeKeepsTheEditsOfBothEmergencies(first, comeBack("312", "terraform_data.standby"));
             theNextPlanIsEmpty();
             leave();
             verifyLedger();
@@ -169,21 +172,37 @@ class StateBackendJourneyTest extends OnTeamBucket {
                 .contains("Error acquiring the state lock", "holdpoint-app", "pull request");
     }
 
-    private void onCallAppliesWhileHoldpointIsDown() throws IOException {
+    private void onCallAppliesTwoCommitsWhileHoldpointIsDown() throws IOException {
+        ada.link(Path.of(Command.of("sh", "-c", "command -v rm").run().strip()));
         // On-call's clone has not fetched since the apply.
         ada.type("holdpoint wait " + release);
         scaleRoles(0);
         String inputs = ada.type(emergency("holdpoint stack inputs"));
-        String plan = found("(?m)^(tofu plan .*)$", inputs);
         assertThat(inputs).doesNotContain("Warning");
-        assertThat(ada.type(inputs.replace(
-                        plan, "echo yes | " + emergency("force-unlock holdpoint-prod") + plan + " -no-color")))
-                .contains("No changes");
+        paste(inputs);
         write("app/standby.tf", resource("standby", "promoted"));
-        assertThat(ada.type("git add -A && git commit -qm 'Promote the standby' && cd app && " + plan + " -no-color\n"
-                        + emergency("apply emergency.tfplan").replace("&& rm emergency.tfplan", "")))
-                .contains("1 added, 0 changed, 0 destroyed");
+        assertThat(commitAndApply("Promote the standby", inputs)).contains("1 added, 0 changed, 0 destroyed");
+        write("app/dns.tf", resource("dns", "to the standby"));
+        assertThat(commitAndApply("Point DNS at the standby", inputs)).contains("1 added, 0 changed, 0 destroyed");
         scaleRoles(1);
+    }
+
+    private void onCallAppliesAgainBeforeTheFirstPullRequestIsMerged(String first) throws IOException {
+        String inputs = ada.type(emergency("holdpoint stack inputs"));
+        assertThat(inputs).contains("names pull request " + first);
+        paste(inputs);
+        edit("app/standby.tf", "promoted", "resized");
+        assertThat(commitAndApply("Resize the standby", inputs)).contains("0 added, 1 changed, 0 destroyed");
+    }
+
+    private void paste(String inputs) {
+        assertThat(ada.type("export TF_CLI_ARGS=-no-color\necho yes | {\n" + inputs + "}"))
+                .contains("successfully unlocked", "No changes");
+    }
+
+    private String commitAndApply(String subject, String inputs) {
+        return ada.type("export TF_CLI_ARGS=-no-color\ngit add -A && git commit -qm '" + subject + "' && cd app && "
+                + found("(?m)^(tofu plan .*)$", inputs) + "\n" + emergency("apply emergency.tfplan"));
     }
 
     private void scaleRoles(int replicas) {
@@ -204,26 +223,59 @@ class StateBackendJourneyTest extends OnTeamBucket {
                         == 2L * replicas);
     }
 
-    private void theEmergencyComesBackThroughHoldpoint() {
-        ada.type(emergency("git cherry-pick"));
+    /** Returns the number of the emergency's pull request. */
+    private String comeBack(String incident, String... inReview) {
+        ada.type(emergency("git rebase").replace("311", incident));
         String fix = asAda().post(
                         REPOSITORY + "/pulls",
-                        Map.of("head", "emergency", "base", "main", "title", "Promote the standby"))
+                        Map.of("head", "incident-" + incident, "base", "main", "title", "Incident " + incident))
                 .path("number")
                 .asText();
-        await(
-                "the attestor notices the write",
-                () -> admin.run("describe", "infrastructurestack", LEAF).contains("ForeignWrite"));
-        String requested = ada.attempt(emergency("holdpoint state restore").replace("42", fix))
-                .output();
-        String takeIn = pullRequest(requested);
-        awaitPlan(takeIn, "terraform_data.standby", "Pull request " + fix + " has the outside edits");
+        ada.type(emergency("--undo"));
+        awaitBackend("ForeignWrite");
+        // The bucket's login is a key of MinIO, and this machine has no AWS CLI.
+        String takeIn = pullRequest(ada.type(emergency("holdpoint state restore")
+                .replace("42", fix)
+                .replace("311", incident)
+                .replace(" --aws-profile emergency", "")));
+        assertThat(awaitComment(takeIn, "Pull request " + fix + " has the outside edits"))
+                .contains(inReview);
+        awaitPlan(takeIn, "has the outside edits");
         String approve = command(takeIn, "holdpoint approve");
         ben.type(approve);
         cleo.type(approve);
-        awaitPlan(fix, "Waiting for approval", "No changes");
-        clickApprove(fix, "ben", "cleo");
-        awaitMerge(fix);
+        ada.type("holdpoint wait " + takeIn);
+        awaitBackend("Current");
+        return fix;
+    }
+
+    private void awaitBackend(String reason) {
+        await(
+                "the backend's condition is " + reason,
+                () -> admin.run(
+                                "get",
+                                "infrastructurestack",
+                                LEAF,
+                                "-o",
+                                "jsonpath={.status.conditions[?(@.type=='BackendKept')].reason}")
+                        .strip()
+                        .equals(reason));
+    }
+
+    private void oneMergeKeepsTheEditsOfBothEmergencies(String first, String second) {
+        // The first pull request alone would set the standby back, and its review names the second emergency.
+        awaitComment(first, "resized", "pull request " + second);
+        asAda().send("PATCH", path(first), Map.of("state", "closed"));
+        awaitPlan(second, "Waiting for approval", "No changes");
+        clickApprove(second, "ben", "cleo");
+        awaitMerge(second);
+        ada.type("holdpoint wait " + second);
+        assertThat(ada.type("git fetch -q && git show origin/main:app/standby.tf origin/main:app/dns.tf"))
+                .contains("resized", "to the standby");
+        Wait.until(
+                "stack inputs names no emergency",
+                Duration.ofSeconds(60),
+                () -> !ada.type(emergency("holdpoint stack inputs")).contains("Warning"));
         aLaptopCannotDestroy();
     }
 

@@ -126,7 +126,8 @@ class BackendRunTest {
         assertThat(engine("destroy", "-auto-approve", "-lock=false").exit()).isZero();
         Condition lost = look();
         assertThat(lost.getStatus()).isEqualTo("False");
-        assertThat(lost.getMessage()).contains("holdpoint state restore shop-prod --from-backend --pull-request NUMBER");
+        assertThat(lost.getMessage())
+                .contains("holdpoint state restore shop-prod --from-backend --pull-request NUMBER");
         assertThat(engine("state", "list").text()).isEmpty();
         assertThat(ledger().entries())
                 .filteredOn(entry -> entry.kind() == EntryKind.BACKEND)

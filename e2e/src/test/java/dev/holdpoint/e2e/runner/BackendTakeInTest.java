@@ -2,6 +2,7 @@ package dev.holdpoint.e2e.runner;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.holdpoint.api.BackendArgument;
 import dev.holdpoint.api.BackendSpec;
@@ -11,6 +12,9 @@ import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.OutsideState;
+import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Conda;
+import dev.holdpoint.devtools.cluster.Progress;
 import dev.holdpoint.e2e.aws.MotoAccount;
 import dev.holdpoint.e2e.backend.MotoBackends;
 import dev.holdpoint.ports.run.RunApi.Assignment;
@@ -18,7 +22,9 @@ import dev.holdpoint.testing.Shop;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -118,6 +124,40 @@ final class BackendTakeInTest {
         assertThat(place.complete(place.approve()).outside()).hasValue(named(outside, false));
         assertThat(place.current()).isEqualTo(StateTakeInTest.withSerial(outside, 41));
         assertWrittenBack();
+    }
+
+    @Test
+    void the_aws_cli_resolves_a_profile_and_the_flag_wins_over_the_shells_keys() throws IOException {
+        put(key, outside);
+        Cache cache = Cache.ofThisMachine();
+        Path cli = Conda.find(System.getenv())
+                .orElseGet(() -> abort("needs a conda client for the AWS CLI"))
+                .installWithDependencies("awscli", "2", cache, new Progress(System.err, cache));
+        Path config = Files.writeString(folder.resolve("config"), """
+                [profile emergency]
+                credential_process = echo '{"Version": 1, "AccessKeyId": "a", "SecretAccessKey": "s", "SessionToken": "t", "Expiration": "2999-01-01T00:00:00Z"}'
+                [profile console]
+                login_session = arn:aws:iam::123456789012:user/ada
+                """);
+        Map<String, String> shell = new HashMap<>(Map.of(
+                "PATH",
+                cli.resolve("bin") + ":/usr/bin:/bin",
+                "HOME",
+                folder.toString(),
+                "AWS_CONFIG_FILE",
+                config.toString(),
+                "AWS_EC2_METADATA_DISABLED",
+                "true",
+                "AWS_PROFILE",
+                "console"));
+        place.environment = shell;
+        assertThat(place.restore("--from-backend").output())
+                .contains("cannot sign in with the AWS profile console", "aws login");
+
+        shell.putAll(Map.of("AWS_ACCESS_KEY_ID", "own", "AWS_SECRET_ACCESS_KEY", "own"));
+        assertThat(place.restore("--from-backend", "--aws-profile", "typo").output())
+                .contains("cannot sign in with the AWS profile typo");
+        place.open("--from-backend", "--aws-profile", "emergency");
     }
 
     @Test

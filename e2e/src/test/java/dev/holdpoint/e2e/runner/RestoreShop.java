@@ -1,15 +1,13 @@
 package dev.holdpoint.e2e.runner;
 
-import java.time.Duration;
-import dev.holdpoint.api.ChangePolicy;
-import dev.holdpoint.api.FreezeSpec;
-import dev.holdpoint.cli.UserSession;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.ApproverRoster;
+import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.DeletionGuard;
+import dev.holdpoint.api.FreezeSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.PersonKey;
@@ -22,6 +20,7 @@ import dev.holdpoint.api.TierName;
 import dev.holdpoint.api.TierRule;
 import dev.holdpoint.api.TouchNeed;
 import dev.holdpoint.cli.Cli;
+import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.ledger.VerifyCommand;
 import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.cli.state.StateRestoreCommand;
@@ -45,6 +44,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,7 +74,8 @@ public final class RestoreShop implements AutoCloseable {
     }
 
     /** @param earlier runs while the first versions of the settings are in force */
-    RestoreShop(Path folder, String configuration, Consumer<StackSpec> adjust, Consumer<ShopWorld> earlier) throws IOException {
+    RestoreShop(Path folder, String configuration, Consumer<StackSpec> adjust, Consumer<ShopWorld> earlier)
+            throws IOException {
         this.folder = folder;
         world = new ShopWorld(Files.createDirectory(folder.resolve("world")));
         Files.writeString(world.clone.resolve("shop/main.tf"), configuration);
@@ -151,7 +152,8 @@ public final class RestoreShop implements AutoCloseable {
 
     /** Signs the next version of the stack. */
     void sign(Consumer<StackSpec> edit) {
-        InfrastructureStack stack = world.kube.client().resource(world.shop.stack(1)).require();
+        InfrastructureStack stack =
+                world.kube.client().resource(world.shop.stack(1)).require();
         stack.getSpec().version++;
         stack.getSpec().signatures = null;
         edit.accept(stack.getSpec());
@@ -218,8 +220,7 @@ public final class RestoreShop implements AutoCloseable {
 
     Cli restore(String... arguments) {
         return Cli.run(
-                new StateRestoreCommand(Cli.session(
-                        environment, keyboard)),
+                new StateRestoreCommand(Cli.session(environment, keyboard)),
                 Stream.concat(
                                 Stream.of(
                                         Shop.STACK,

@@ -1,20 +1,17 @@
 package dev.holdpoint.e2e.runner;
 
-import dev.holdpoint.testing.Processes;
-import dev.holdpoint.core.ledger.PodIntended;
-import dev.holdpoint.reconcile.ShopWorld;
-import dev.holdpoint.api.ObserveSpec;
-import dev.holdpoint.api.CapabilitiesSpec;
-import dev.holdpoint.api.StackTrigger;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.api.CapabilitiesSpec;
 import dev.holdpoint.api.DeletionGuard;
 import dev.holdpoint.api.GuardLift;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.LiftEffectName;
 import dev.holdpoint.api.LiftStatus;
+import dev.holdpoint.api.ObserveSpec;
 import dev.holdpoint.api.Phase;
+import dev.holdpoint.api.StackTrigger;
 import dev.holdpoint.api.TierName;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
@@ -22,10 +19,13 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.OutsideState;
 import dev.holdpoint.core.ledger.PlanApproved;
+import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.verdict.input.OrderEffects;
 import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.ports.run.RunApi.Assignment;
 import dev.holdpoint.ports.state.StateHead;
+import dev.holdpoint.reconcile.ShopWorld;
+import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -240,7 +240,8 @@ final class StateTakeInTest {
     @Test
     void after_a_second_cutover_the_authors_of_the_pipelines_commits_approve_the_take_in_once() throws IOException {
         place.close();
-        place = new RestoreShop(Files.createDirectory(folder.resolve("applied")), BASE, stack -> {}, StateTakeInTest::recordApply);
+        place = new RestoreShop(
+                Files.createDirectory(folder.resolve("applied")), BASE, stack -> {}, StateTakeInTest::recordApply);
         place.store(Shop.STACK, cluster);
         place.sign(stack -> {
             stack.triggers = List.of(StackTrigger.BaseBranch);

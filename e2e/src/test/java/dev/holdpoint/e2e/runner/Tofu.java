@@ -8,6 +8,10 @@ import java.util.stream.Stream;
 public final class Tofu {
     private Tofu() {}
 
+    public static Path program() {
+        return PlayedPod.engine();
+    }
+
     /** Insists on success and returns standard output; standard error is left in the file {@code stderr}. */
     public static String run(Path folder, String... arguments) {
         Stream<String> shell = Stream.of(

@@ -4,7 +4,6 @@ import dev.holdpoint.attestor.AttestorObservation.Counted;
 import dev.holdpoint.attestor.AttestorObservation.InContext;
 import dev.holdpoint.attestor.AttestorObservation.Ordered;
 import dev.holdpoint.attestor.AttestorObservation.Rendered;
-import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.core.approval.Approval;
 import dev.holdpoint.core.approval.AutoApproval;
 import dev.holdpoint.core.approval.Ballot;
@@ -23,6 +22,7 @@ import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.VoteRecorded;
 import dev.holdpoint.core.verdict.input.OrderEffects;
 import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.reconcile.Lister;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.Ports;
@@ -142,7 +142,10 @@ final class LedgerSteps {
 
     /** An order gets its number only when the calendar is open, so that others do not queue behind it. */
     private Optional<Outcome> closed(ChangeContext context) {
-        return Calendars.closed(context.settings().policySpecs(), ChangeOperation.of(context.change()), ports.clock().instant())
+        return Calendars.closed(
+                        context.settings().policySpecs(),
+                        ChangeOperation.of(context.change()),
+                        ports.clock().instant())
                 .map(closed -> {
                     String why = "approved, and not applied yet: " + Calendars.words(closed);
                     return closed.opens()

@@ -163,7 +163,7 @@ final class ControllerObserver {
         ChangeBranch.Found branch = DraftChecks.objection(context, changes)
                 .or(() -> OpenChangeLimit.objection(context, changes))
                 .or(() -> parts.pushes().objection(context))
-.or(() -> parts.takeIns().objection(context))
+                .or(() -> parts.takeIns().objection(context))
                 .map(it -> ChangeBranch.Found.only(new SourceStatus.Refused(List.of(it))))
                 .orElseGet(() -> new UploadCheck(
                                 context.lookups().stateStore(),

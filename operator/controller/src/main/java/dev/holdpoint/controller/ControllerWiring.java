@@ -79,7 +79,7 @@ public final class ControllerWiring {
         ControllerDependencies shared = new ControllerDependencies(
                 branches,
                 new RejectedPushes(branches),
- new TakeInPullRequests(parts.forges()),
+                new TakeInPullRequests(parts.forges()),
                 rounds,
                 reports,
                 new StackQueue(changes, ports.clock(), starts),

@@ -1,11 +1,11 @@
 package dev.holdpoint.controller;
 
-import dev.holdpoint.reconcile.commits.CommitText;
-import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.core.flow.Objection;
-import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.ports.forge.Forge;
+import dev.holdpoint.ports.forge.Forges;
+import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.branch.InputHistory;
+import dev.holdpoint.reconcile.commits.CommitText;
 import dev.holdpoint.reconcile.context.AppliedCommit;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.state.StateRestores;
@@ -38,7 +38,9 @@ record TakeInPullRequests(Forges forges) {
             case Open, Detached -> Optional.empty();
             case Closed -> Optional.of("is closed");
             case Merged ->
-                pull.mergeCommit().filter(merge -> hasUnappliedEdits(context, merge)).isPresent()
+                pull.mergeCommit()
+                                .filter(merge -> hasUnappliedEdits(context, merge))
+                                .isPresent()
                         ? Optional.empty()
                         : Optional.of("is already merged, so no other change would wait for it");
         };

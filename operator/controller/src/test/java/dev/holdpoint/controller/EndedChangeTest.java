@@ -2,7 +2,6 @@ package dev.holdpoint.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.api.ApprovalStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.LockStatus;
@@ -11,6 +10,7 @@ import dev.holdpoint.controller.pullrequest.ChangeSplitter;
 import dev.holdpoint.core.flow.ControllerSnapshot;
 import dev.holdpoint.core.flow.Step;
 import dev.holdpoint.core.ledger.ChangeEnded;
+import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.reconcile.Changes;
 import dev.holdpoint.reconcile.Outcome;
 import dev.holdpoint.reconcile.RequeueIntervals;
@@ -59,7 +59,7 @@ class EndedChangeTest {
         ControllerDependencies parts = new ControllerDependencies(
                 world.branches(),
                 new RejectedPushes(world.branches()),
- new TakeInPullRequests(Forges.NONE),
+                new TakeInPullRequests(Forges.NONE),
                 new RoundReader(world.ports(), new RenderCache()),
                 new RunReports(),
                 new StackQueue(world.changes(), world.ports().clock(), 3),

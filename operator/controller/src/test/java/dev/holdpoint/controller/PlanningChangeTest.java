@@ -2,7 +2,6 @@ package dev.holdpoint.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.api.GitSource;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
@@ -15,6 +14,7 @@ import dev.holdpoint.core.flow.QueuePosition;
 import dev.holdpoint.core.flow.Run;
 import dev.holdpoint.core.flow.Step;
 import dev.holdpoint.core.flow.WaitReason;
+import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.ports.run.RunKind;
 import dev.holdpoint.ports.run.Runs;
 import dev.holdpoint.reconcile.Changes;
@@ -63,7 +63,7 @@ class PlanningChangeTest {
         ControllerDependencies parts = new ControllerDependencies(
                 world.branches(),
                 new RejectedPushes(world.branches()),
- new TakeInPullRequests(Forges.NONE),
+                new TakeInPullRequests(Forges.NONE),
                 new RoundReader(world.ports(), new RenderCache()),
                 new RunReports(),
                 new StackQueue(world.changes(), world.ports().clock(), 3),

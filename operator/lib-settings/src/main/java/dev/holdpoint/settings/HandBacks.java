@@ -20,7 +20,9 @@ public final class HandBacks {
             }
             if (entry.fact() instanceof ChangeEnded end
                     && end.end() == ChangeEnded.End.APPLIED
-                    && end.order().filter(it -> it.place().stack().equals(stack)).isPresent()) {
+                    && end.order()
+                            .filter(it -> it.place().stack().equals(stack))
+                            .isPresent()) {
                 return false;
             }
         }

@@ -198,7 +198,7 @@ final class Commands {
         list(
                 Group.ADMINISTER,
                 "recover",
-                "Rebuilds all stacks on a new cluster from the state copies.",
+                "Rebuilds all stacks on a new cluster from state copies or backends.",
                 () -> new RecoverCommand());
         list(Group.ADMINISTER, "policies", "Prints the admission policies as YAML.", () -> new PoliciesCommand());
 

@@ -1,16 +1,15 @@
 package dev.holdpoint.cli.approval;
 
-import picocli.CommandLine.Option;
-import dev.holdpoint.core.ledger.Chain;
-import dev.holdpoint.core.approval.SignedTag;
-import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.core.approval.InterventionRequest;
 import dev.holdpoint.core.approval.InterventionRequest.Action;
+import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.ledger.BackendHistory;
+import dev.holdpoint.core.ledger.Chain;
+import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.Intervention;
 import dev.holdpoint.core.ledger.Interventions;
@@ -28,6 +27,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code pause} and {@code resume}: sign the request, and wait until the ledger has it. */
@@ -137,8 +137,9 @@ public final class PauseCommand extends CliCommand {
                         .isEmpty()) {
             return true;
         }
-        terminal.say("Warning: after its take-in, " + stack + " waits for " + pullRequests(numbers)
-                + ". This resume ends that wait, and the next apply may then undo the edits that were applied outside Holdpoint.");
+        terminal.say(
+                "Warning: after its take-in, " + stack + " waits for " + pullRequests(numbers)
+                        + ". This resume ends that wait, and the next apply may then undo the edits that were applied outside Holdpoint.");
         return !terminal.isInteractive()
                 || yes
                 || terminal.prompt("End the wait? [y/N] ")

@@ -24,8 +24,17 @@ public final class CloneOptions {
 
     /** The options that were given, each after a space, for a printed command. */
     public String flags() {
-        return (folder == null ? "" : " --repo " + ShellWord.of(folder))
-                + (remote.equals(ORIGIN) ? "" : " --remote " + ShellWord.of(remote));
+        return (isGiven() ? " --repo " + ShellWord.of(folder) : "") + remoteFlag();
+    }
+
+    /** The same for a command that runs in the clone. */
+    public String remoteFlag() {
+        return remote.equals(ORIGIN) ? "" : " --remote " + ShellWord.of(remote);
+    }
+
+    /** Whether the user named a folder. */
+    public boolean isGiven() {
+        return folder != null;
     }
 
     /** @param otherwise a sentence for the user, in case the remote does not answer */

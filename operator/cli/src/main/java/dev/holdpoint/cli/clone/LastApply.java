@@ -4,8 +4,12 @@ import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.LedgerGap;
+import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.settings.HandBacks;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -13,34 +17,59 @@ import java.util.Optional;
  *
  * @param commit of the last full apply or import; a restore applies no code
  * @param unfinished a later apply that failed, was partial, or has no recorded end
+ * @param handedBack whether the team's pipeline may have applied other code since
+ * @param since the entries after that apply or hand-back
  */
-public record LastApply(Optional<String> commit, Optional<ApprovalStatement.Subject> unfinished) {
+public record LastApply(
+        Optional<String> commit,
+        Optional<ApprovalStatement.Subject> unfinished,
+        boolean handedBack,
+        List<Proven> since) {
     public static LastApply of(History ledger, String stack) {
         Optional<String> commit = Optional.empty();
-        Optional<ApprovalStatement.Subject> unfinished = Optional.empty();
+        boolean handedBack = false;
+        List<Proven> since = new ArrayList<>();
         for (Proven entry : ledger.proven()) {
-            if (entry.fact() instanceof PodIntended pod && pod.place().stack().equals(stack)) {
-                unfinished =
-                        ledger.approval(pod.place()).map(it -> it.template().subject());
+            since.add(entry);
+            if (HandBacks.observes(stack, entry)) {
+                handedBack = true;
+                since.clear();
             } else if (entry.fact() instanceof ChangeEnded end
                     && ledger.isFullApply(end)
                     && end.order()
                             .filter(it -> it.place().stack().equals(stack))
-                            .isPresent()) {
-                if (end.restoredFrom().isEmpty()) {
-                    commit = ledger.approval(end.order().orElseThrow().place())
-                            .map(it -> it.template().subject().changeCommit());
-                }
-                unfinished = Optional.empty();
+                            .isPresent()
+                    && HandBacks.appliesCommit(end, entry, ledger.proven())) {
+                commit = ledger.approval(end.order().orElseThrow().place())
+                        .map(it -> it.template().subject().changeCommit());
+                handedBack = false;
+                since.clear();
             } else if (entry.fact() instanceof LedgerGap gap) {
                 for (LedgerGap.Stack lost : gap.stacks()) {
                     if (lost.unrecorded() && lost.name().equals(stack)) {
                         commit = lost.appliedCommit();
-                        unfinished = Optional.empty();
+                        handedBack = false;
+                        since.clear();
                     }
                 }
             }
         }
-        return new LastApply(commit, unfinished);
+        return new LastApply(commit, unfinished(ledger, stack, since), handedBack, List.copyOf(since));
+    }
+
+    /** A restore that succeeded has changed no infrastructure, and has not repaired what an earlier apply left either. */
+    private static Optional<ApprovalStatement.Subject> unfinished(History ledger, String stack, List<Proven> since) {
+        List<PlanApproved.Place> started = new ArrayList<>();
+        for (Proven entry : since) {
+            if (entry.fact() instanceof PodIntended pod && pod.place().stack().equals(stack)) {
+                started.add(pod.place());
+            } else if (entry.fact() instanceof ChangeEnded end && ledger.isFullApply(end)) {
+                end.order().ifPresent(order -> started.removeIf(order.place()::equals));
+            }
+        }
+        return started.reversed().stream()
+                .findFirst()
+                .flatMap(ledger::approval)
+                .map(it -> it.template().subject());
     }
 }

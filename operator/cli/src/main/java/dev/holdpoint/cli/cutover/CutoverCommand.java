@@ -2,6 +2,7 @@ package dev.holdpoint.cli.cutover;
 
 import dev.holdpoint.api.BackendSpec;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.cli.AwsProfileOption;
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.ClusterOptions;
@@ -102,6 +103,9 @@ public final class CutoverCommand extends CliCommand {
     private int timeout = 300;
 
     @Mixin
+    private AwsProfileOption aws = new AwsProfileOption();
+
+    @Mixin
     private CloneOptions clone = new CloneOptions();
 
     @Mixin
@@ -154,7 +158,7 @@ public final class CutoverCommand extends CliCommand {
                 terminal.say("No stack of this repository has ever observed, so none needs a cutover.");
                 return Exit.DONE;
             }
-            LocalEngine engine = new LocalEngine(stacks.getFirst().stack().getSpec().engine.name, user.environment());
+            LocalEngine engine = new LocalEngine(stacks.getFirst().stack().getSpec().engine.name, aws.forEngine(user));
             Workplace machine = new ThisMachine(stacks.getFirst(), engine);
             if (undo) {
                 return new CutoverUndo(stacks, ledger, machine, terminal).run();
@@ -204,7 +208,7 @@ public final class CutoverCommand extends CliCommand {
 
         @Override
         public BackendObject objects() {
-            return new BackendObject(user.environment());
+            return new BackendObject(aws, user);
         }
 
         @Override
@@ -267,6 +271,7 @@ public final class CutoverCommand extends CliCommand {
         public String again() {
             String givenFlags = (undo ? " --undo" : "")
                     + writeBack.flags()
+                    + aws.flags()
                     + (allowEmpty ? " --allow-empty" : "")
                     + (skipCheckRun ? " --skip-check-run" : "")
                     + (folder == null ? "" : " --dir " + ShellWord.of(folder))

@@ -1,11 +1,11 @@
 package dev.holdpoint.cli.doctor;
 
-import dev.holdpoint.core.backend.BackendStatus;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Stage;
 import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
+import dev.holdpoint.core.backend.BackendStatus;
 import dev.holdpoint.ports.CopyHealth;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.client.KubernetesClient;

@@ -12,9 +12,9 @@ final class EditionFindings {
     private static final String PAGE = "docs/policy/policies-and-guards.md#editions";
 
     /** Each entry completes "Edition 3 would". */
-    private static final List<String> THIRD =
-            List.of("take newly listed types that store no data, such as monitors and routes, out of guards on `Data`",
- "let a take-in pass a freeze or a closed window");
+    private static final List<String> THIRD = List.of(
+            "take newly listed types that store no data, such as monitors and routes, out of guards on `Data`",
+            "let a take-in pass a freeze or a closed window");
 
     private EditionFindings() {}
 

@@ -3,8 +3,8 @@ package dev.holdpoint.cli.recover;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.aws.backend.S3BackendStore;
-import dev.holdpoint.aws.copies.BucketLogin;
 import dev.holdpoint.aws.copies.S3CopyStore;
+import dev.holdpoint.cli.AwsProfileOption;
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
@@ -126,23 +126,18 @@ public final class RecoverCommand extends CliCommand {
     private ReplacementSecrets replacement = new ReplacementSecrets();
 
     @Mixin
+    private AwsProfileOption aws = new AwsProfileOption();
+
+    @Mixin
     private ClusterOptions cluster = new ClusterOptions();
 
     private final CopyStores stores;
     private final BackendStores backends;
 
     public RecoverCommand() {
-        this(
-                System.getenv(),
-                repository -> new S3CopyStore(repository.getSpec().stateCopies, login("the bucket of the copies")),
-                (repository, backend) -> new S3BackendStore(backend, login(backend.address())));
-    }
-
-    private static BucketLogin login(String bucket) {
-        return BucketLogin.fromEnvironment(
-                System.getenv(),
-                "there is no login for " + bucket
-                        + "; set AWS_PROFILE, or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+        stores = repository ->
+                new S3CopyStore(repository.getSpec().stateCopies, aws.login(user, "the bucket of the copies"));
+        backends = (repository, backend) -> new S3BackendStore(backend, aws.login(user, backend.address()));
     }
 
     public RecoverCommand(Map<String, String> environment, CopyStores stores, BackendStores backends) {

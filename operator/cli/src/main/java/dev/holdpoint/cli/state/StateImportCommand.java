@@ -2,6 +2,7 @@ package dev.holdpoint.cli.state;
 
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.cli.AwsProfileOption;
 import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.ClusterOptions;
@@ -87,6 +88,9 @@ public final class StateImportCommand extends CliCommand {
                     "how long to wait for the review to be published; with --all, for each next one (default: ${DEFAULT-VALUE})")
     private int wait = 300;
 
+    @Mixin
+    private AwsProfileOption aws = new AwsProfileOption();
+
     @Override
     protected int run() {
         if (all ? stack != null || name != null : file == null || checkout != null || repository != null) {
@@ -103,7 +107,7 @@ public final class StateImportCommand extends CliCommand {
         try (KubernetesClient client = options.client()) {
             StateClient cluster = new StateClient(client);
             StateFile state = enforcing(client)
-                    .map(it -> new BackendObject(user.environment()).inPlaceOf(given, it.getSpec()))
+                    .map(it -> new BackendObject(aws, user).inPlaceOf(given, it.getSpec()))
                     .orElse(given);
             terminal.say("State: " + state.summary());
             InfrastructureChange change = new StateImport(stack, namespace, name, reason).open(cluster, state);
@@ -119,14 +123,11 @@ public final class StateImportCommand extends CliCommand {
                         "No stack waits for an import: each has its state, only observes, or has no spec.existingState.");
                 return Exit.DONE;
             }
-            CheckoutStates states = new CheckoutStates(checkout == null ? Path.of(".") : checkout, System.getenv());
+            CheckoutStates states = new CheckoutStates(checkout == null ? Path.of(".") : checkout, aws.forEngine(user));
             ImportBatch.Request request = new ImportBatch.Request(
                     namespace, reason, states.root(), options.flags(), Duration.ofSeconds(wait));
             ImportBatch.Outcome outcome = new ImportBatch(client, terminal, request)
-                    .run(
-                            stacks,
-                            it -> new BackendObject(user.environment())
-                                    .inPlaceOf(states.read(it.getSpec()), it.getSpec()));
+                    .run(stacks, it -> new BackendObject(aws, user).inPlaceOf(states.read(it.getSpec()), it.getSpec()));
             if (outcome.left().isEmpty()) {
                 return Exit.DONE;
             }

@@ -7,7 +7,7 @@ import dev.holdpoint.api.StackStateStatus;
 import dev.holdpoint.api.StateSource;
 import dev.holdpoint.api.StateVersion;
 import dev.holdpoint.aws.backend.S3BackendStore;
-import dev.holdpoint.aws.copies.BucketLogin;
+import dev.holdpoint.cli.AwsProfileOption;
 import dev.holdpoint.cli.ClusterCommand;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.UserError;
@@ -53,6 +53,9 @@ public final class StateRestoreCommand extends ClusterCommand {
 
     @Mixin
     private TakeInOptions outside = new TakeInOptions();
+
+    @Mixin
+    private AwsProfileOption aws = new AwsProfileOption();
 
     @Option(names = "--reason", paramLabel = "TEXT", description = "for the reviewers, such as what went wrong")
     private String reason = "The requester gave no reason.";
@@ -127,12 +130,7 @@ public final class StateRestoreCommand extends ClusterCommand {
         }
         TakeIn takeIn = TakeIn.read(
                 new TakeIn.Request(stack, settings.getSpec(), current, outside, Duration.ofSeconds(wait)),
-                backend -> new S3BackendStore(
-                        backend,
-                        BucketLogin.fromEnvironment(
-                                user.environment(),
-                                "there is no login for " + backend.address()
-                                        + "; set AWS_PROFILE, or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY")),
+                backend -> new S3BackendStore(backend, aws.login(user, backend.address())),
                 terminal);
         StateSource source = new StateSource();
         source.restore = takeIn.source();

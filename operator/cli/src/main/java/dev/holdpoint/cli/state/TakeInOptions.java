@@ -1,7 +1,7 @@
 package dev.holdpoint.cli.state;
 
-import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserTerminal;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,7 +11,8 @@ import picocli.CommandLine.Option;
 final class TakeInOptions {
     @Option(
             names = "--from-backend",
-            description = "take in the state object at the stack's spec.backend, read with your AWS login or --aws-profile")
+            description =
+                    "take in the state object at the stack's spec.backend, read with your AWS login or --aws-profile")
     boolean fromBackend;
 
     @Option(
@@ -57,8 +58,9 @@ final class TakeInOptions {
     /** Says beforehand that nothing will be held, and lets a person at a terminal still name the pull request. */
     void askForPullRequest(UserTerminal terminal) {
         if (pullRequest == null && !discard) {
-            terminal.say("No pull request is named. Unless the base branch has the edits that were applied outside Holdpoint,"
-                    + " the next apply may undo them.");
+            terminal.say(
+                    "No pull request is named. Unless the base branch has the edits that were applied outside Holdpoint,"
+                            + " the next apply may undo them.");
             pullRequest = terminal.prompt("Pull request with those edits, or Enter for none: ")
                     .filter(it -> !it.isBlank())
                     .orElse(null);
@@ -72,8 +74,9 @@ final class TakeInOptions {
                             "(?:[#!]?|https?://\\S+/(?:pulls?|merge_requests)/)([1-9][0-9]{0,15})(?:[/#?]\\S*)?")
                     .matcher(text.strip());
             if (text.equals("NUMBER")) {
-                throw UserError.badInputLine("replace NUMBER with the pull request that has the edits that were applied outside"
-                        + " Holdpoint. If the base branch has them already, leave --pull-request out");
+                throw UserError.badInputLine(
+                        "replace NUMBER with the pull request that has the edits that were applied outside"
+                                + " Holdpoint. If the base branch has them already, leave --pull-request out");
             }
             if (!number.matches()) {
                 throw UserError.badInputLine(

@@ -2,26 +2,22 @@ package dev.holdpoint.cli.stateimport;
 
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.aws.backend.S3BackendStore;
-import dev.holdpoint.aws.copies.BucketLogin;
+import dev.holdpoint.cli.AwsProfileOption;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.backend.BackendStore;
 import dev.holdpoint.ports.backend.S3Backend;
-import java.util.Map;
 import java.util.Optional;
 
 /**
  * Reads a state object with the user's AWS credentials. The attestor overwrites only the object that was imported, and compares
  * digests, so the import of a stack with {@code spec.backend} must have the object's own bytes. {@code state pull} prints others.
  */
-public record BackendObject(Map<String, String> environment) {
+public record BackendObject(AwsProfileOption aws, UserSession user) {
     /** Empty if the object does not exist. */
     public Optional<byte[]> read(S3Backend backend) {
-        BucketLogin login = BucketLogin.fromEnvironment(
-                environment,
-                "there is no login for " + backend.address()
-                        + "; set AWS_PROFILE, or AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
-        try (BackendStore store = new S3BackendStore(backend, login)) {
+        try (BackendStore store = new S3BackendStore(backend, aws.login(user, backend.address()))) {
             return store.read().map(BackendStore.Content::bytes);
         }
     }

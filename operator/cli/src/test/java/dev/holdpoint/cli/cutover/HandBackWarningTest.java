@@ -19,7 +19,8 @@ final class HandBackWarningTest {
         try (ObservedShop shop = new ObservedShop(folder, settings -> {
             if (settings instanceof InfrastructureStack stack) {
                 stack.getSpec().observe = null;
-                stack.getSpec().backend = Shop.backend(Map.of("bucket", "states", "key", "shop", "region", "eu-west-1"));
+                stack.getSpec().backend =
+                        Shop.backend(Map.of("bucket", "states", "key", "shop", "region", "eu-west-1"));
             }
         })) {
             shop.world.takeIn(42, "ada");
@@ -28,7 +29,10 @@ final class HandBackWarningTest {
 
             assertThat(declined.output())
                     .containsSubsequence(
-                            "pull request 42 has those edits", "next apply undoes them", "Sign this?", "Nothing was signed");
+                            "pull request 42 has those edits",
+                            "next apply undoes them",
+                            "Sign this?",
+                            "Nothing was signed");
         }
     }
 }

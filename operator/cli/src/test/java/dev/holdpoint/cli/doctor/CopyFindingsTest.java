@@ -1,8 +1,8 @@
 package dev.holdpoint.cli.doctor;
 
-import dev.holdpoint.api.BackendSpec;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.api.BackendSpec;
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.RepositorySpec;
@@ -35,8 +35,10 @@ class CopyFindingsTest {
         stack.getSpec().backend = new BackendSpec();
         stack.setStatus(new SettingsStatus());
         assertThat(CopyFindings.of(List.of(repository), List.of(stack))).hasSize(1);
-        stack.getStatus().conditions =
-                List.of(new ConditionBuilder().withType("BackendKept").withStatus("True").build());
+        stack.getStatus().conditions = List.of(new ConditionBuilder()
+                .withType("BackendKept")
+                .withStatus("True")
+                .build());
         assertThat(CopyFindings.of(List.of(repository), List.of(stack))).isEmpty();
 
         repository.getSpec().stateCopies = new StateCopiesSpec();

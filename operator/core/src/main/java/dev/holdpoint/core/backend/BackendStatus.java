@@ -155,7 +155,8 @@ public record BackendStatus(Reason reason, String message, Optional<String> comm
         return new BackendStatus(
                 Reason.FOREIGN_WRITE,
                 found + ". Open a pull request with the edits that were applied, or the next apply may undo them."
-                        + " Then take the state in with `" + takeIn + "`. Leave --pull-request out if the base branch has"
+                        + " Then take the state in with `" + takeIn
+                        + "`. Leave --pull-request out if the base branch has"
                         + " those edits, or use --discard to keep the cluster's state",
                 Optional.of(takeIn));
     }
@@ -169,6 +170,7 @@ public record BackendStatus(Reason reason, String message, Optional<String> comm
                 Reason.FOREIGN_WRITE,
                 seen.settings().address()
                         + " is not the object that this take-in names. Cancel the take-in with the comment `/holdpoint cancel`"
-                        + " or with `holdpoint cancel`, and request it again with `" + takeIn(seen) + PULL_REQUEST + "`");
+                        + " or with `holdpoint cancel`, and request it again with `" + takeIn(seen) + PULL_REQUEST
+                        + "`");
     }
 }

@@ -1,13 +1,12 @@
 package dev.holdpoint.reconcile.branch;
 
-import dev.holdpoint.ports.change.ChangeOperation;
-import dev.holdpoint.settings.HandBacks;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.core.flow.Objection;
 import dev.holdpoint.core.scan.ScanFinding;
 import dev.holdpoint.core.verdict.input.BaseDifference;
 import dev.holdpoint.ports.Unavailable;
+import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.ports.git.Repository;
 import dev.holdpoint.reconcile.BoundedCache;
@@ -16,6 +15,7 @@ import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.edits.ChangeDiff;
 import dev.holdpoint.reconcile.edits.UnappliedCommits;
+import dev.holdpoint.settings.HandBacks;
 import java.util.List;
 import java.util.Optional;
 
@@ -83,7 +83,8 @@ public final class Baselines {
     }
 
     private static Optional<AppliedCommit> last(ChangeContext context) {
-        return (UnappliedCommits.areTracked(stack(context)) || ChangeGroup.isFollowUp(context.change())) && !importsAgain(context)
+        return (UnappliedCommits.areTracked(stack(context)) || ChangeGroup.isFollowUp(context.change()))
+                        && !importsAgain(context)
                 ? AppliedCommit.of(context, context.stack())
                 : Optional.empty();
     }

@@ -1,6 +1,5 @@
 package dev.holdpoint.reconcile.context;
 
-import dev.holdpoint.settings.HandBacks;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
@@ -8,6 +7,7 @@ import dev.holdpoint.core.ledger.LedgerGap;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.ports.git.Refs;
 import dev.holdpoint.ports.git.Repository;
+import dev.holdpoint.settings.HandBacks;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

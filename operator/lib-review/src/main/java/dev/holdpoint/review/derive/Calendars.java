@@ -1,12 +1,12 @@
 package dev.holdpoint.review.derive;
 
-import dev.holdpoint.core.verdict.input.Edition;
-import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.api.DayName;
 import dev.holdpoint.api.FreezeSpec;
 import dev.holdpoint.api.PolicySpec;
 import dev.holdpoint.api.WindowSpec;
 import dev.holdpoint.core.apply.Calendar;
+import dev.holdpoint.core.verdict.input.Edition;
+import dev.holdpoint.ports.change.ChangeOperation;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.Instant;

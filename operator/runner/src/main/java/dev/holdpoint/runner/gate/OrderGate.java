@@ -1,6 +1,5 @@
 package dev.holdpoint.runner.gate;
 
-import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.OrderStatus;
@@ -21,6 +20,7 @@ import dev.holdpoint.ports.run.RunApi;
 import dev.holdpoint.ports.state.StateHead;
 import dev.holdpoint.ports.state.StateStore;
 import dev.holdpoint.reconcile.Ports;
+import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.StateView;
 import dev.holdpoint.reconcile.runs.Scrubbed;
 import dev.holdpoint.review.derive.Calendars;
@@ -148,7 +148,7 @@ final class OrderGate implements ApplyGate {
 
     /** The attestor looked at the calendar before it numbered the order; this is for a pod that came much later. */
     private Optional<String> closed(ChangeContext context) {
- List<PolicySpec> policies = context.settings().policySpecs();
+        List<PolicySpec> policies = context.settings().policySpecs();
         Instant now = ports.clock().instant();
         return Calendars.closed(policies, ChangeOperation.of(context.change()), now)
                 .filter(still -> Calendars.closed(policies, now.minus(TO_START)).isPresent())

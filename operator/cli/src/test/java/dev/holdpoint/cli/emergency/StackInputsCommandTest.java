@@ -1,4 +1,4 @@
-package dev.holdpoint.cli.admin;
+package dev.holdpoint.cli.emergency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -75,12 +75,14 @@ final class StackInputsCommandTest {
                             "git switch --detach " + applied.subject().changeCommit() + " &&",
                             "cd shop &&",
                             "export TF_WORKSPACE=prod &&",
-                            "tofu init",
+                            "tofu init -reconfigure &&",
                             "tofu plan '-var-file=../common values.tfvars' -var 'zones=[\"a\", \"$b\"]' -out=emergency.tfplan")
                     .anyMatch(line -> line.startsWith("# Export TF_VAR_password."))
                     .anyMatch(line -> line.matches("# Use tofu [0-9.]+, .*"))
                     .anyMatch(line -> line.contains("this clone lacks the applied commit"))
-                    .noneMatch(line -> line.contains("a later apply"));
+                    .noneMatch(line -> line.contains("a later apply"))
+                    .as("an interactive zsh runs comments")
+                    .noneMatch(line -> line.matches("#.*['\"`;$()|&<>].*"));
 
             start(2);
             assertThat(inputs(Shop.STACK).output()).contains("Warning: a later apply, of agents/change-2");

@@ -1,0 +1,140 @@
+package dev.holdpoint.cli.emergency;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.holdpoint.cli.AwsCli;
+import dev.holdpoint.cli.CliCommand;
+import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.clone.Clone;
+import dev.holdpoint.cli.clone.CloneOptions;
+import dev.holdpoint.cli.ledger.LedgerOptions;
+import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.review.scan.AwsRoleOverride;
+import dev.holdpoint.review.scan.StaticScan;
+import dev.holdpoint.settings.proposal.SettingsSet;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code stack sign-in}: gives a local engine the emergency role of each account in place of the roles of Holdpoint's runs. */
+@Command(
+        name = "sign-in",
+        description = {
+            "Assumes the emergency role in each AWS account of a stack, with the AWS CLI and at most one MFA code. Writes a temporary"
+                    + " AWS config, and override files that replace the login of the backend and of each assume_role. Git ignores them all."
+                    + " `stack inputs` prints this command. Run it again after an hour, or after you add a provider.",
+            "Exit 0; 2 for bad input; 5 when AWS or the forge does not answer; 6 when you may not assume a role."
+        })
+public final class StackSignInCommand extends CliCommand {
+    private static final String BACKEND_OVERRIDE = "holdpoint_backend_override.tf";
+
+    @Parameters(paramLabel = "STACK", description = "name of the stack")
+    private String name;
+
+    @Option(names = "--undo", description = "delete the credentials and the override files")
+    private boolean undo;
+
+    @Mixin
+    private SignInOptions options = new SignInOptions();
+
+    @Mixin
+    private CloneOptions clone = new CloneOptions();
+
+    @Mixin
+    private LedgerOptions ledger = new LedgerOptions();
+
+    @Override
+    protected int run() throws IOException {
+        options.check();
+        if (!undo && !ledger.isOffline()) {
+            clone.fetchLedger("If the forge is down, add --offline.");
+        }
+        SettingsSet settings = SettingsSet.of(clone.ledger(ledger.pin()));
+        SignedStack stack = SignedStack.named(settings, name);
+        Clone local = new Clone(clone.folder());
+        LoginFiles files = new LoginFiles(local.git(), name);
+        if (undo) {
+            terminal.say(
+                    files.remove()
+                            ? "Deleted the emergency login of " + name
+                                    + ". Open a new shell to get your own login back."
+                            : "This clone has no emergency login for " + name + ".");
+            return Exit.DONE;
+        }
+        List<EmergencyProfile> profiles = EmergencyProfile.of(stack);
+        if (profiles.isEmpty()) {
+            throw UserError.badInputLine(
+                    "Holdpoint assumes no AWS role to apply " + name + ", so there is no account to sign in to");
+        }
+        Map<String, String> overrides = overrides(stack, local);
+        files.write(sessions(profiles, account -> regions(account, stack, settings)), overrides);
+        return Exit.DONE;
+    }
+
+    private List<String> regions(EmergencyProfile.Account account, SignedStack stack, SettingsSet settings) {
+        List<String> regions = options.regions.isEmpty()
+                ? EmergencyProfile.regions(account, stack, SignedStack.all(settings))
+                : options.regions;
+        if (regions.isEmpty()) {
+            throw UserError.badInputLine("no stack names a region for the account " + account.id()
+                    + "; pass the region of its module of roles as --role-region");
+        }
+        return regions;
+    }
+
+    private Map<EmergencyProfile, JsonNode> sessions(
+            List<EmergencyProfile> profiles, Function<EmergencyProfile.Account, List<String>> regions) {
+        Map<String, String> own = LoginFiles.ownLogin(user.environment());
+        AwsCli login = AwsCli.find(options.profile == null ? own : AwsCli.withProfile(own, options.profile))
+                .orElseThrow(() -> UserError.stalled("the AWS CLI is not on your PATH; install version 2"));
+        RoleSessions roles = new RoleSessions(
+                login, regions.apply(profiles.getFirst().account()).getFirst(), terminal);
+        Map<EmergencyProfile.Account, JsonNode> byAccount = new HashMap<>();
+        Map<EmergencyProfile, JsonNode> sessions = new LinkedHashMap<>();
+        for (EmergencyProfile profile : profiles) {
+            sessions.put(profile, byAccount.computeIfAbsent(profile.account(), account -> {
+                JsonNode keys = roles.assume(account, options.role, regions.apply(account));
+                terminal.say("Signed in as " + account.role(options.role)
+                        + (keys.hasNonNull("Expiration")
+                                ? ", until " + keys.path("Expiration").asText()
+                                : "")
+                        + ".");
+                return keys;
+            }));
+        }
+        return sessions;
+    }
+
+    /** A backend in an override file replaces the whole block, and with it the old profile, role or keys. */
+    private static Map<String, String> overrides(SignedStack stack, Clone local) {
+        Map<String, String> files = new TreeMap<>();
+        switch (StaticScan.inputs(path -> local.tree("HEAD", path), stack.spec())
+                .tree()) {
+            case Tree.Reading.Sound(var tree) ->
+                AwsRoleOverride.files(tree, stack.spec())
+                        .forEach(it -> files.put(it.rawPath(), new String(it.content(), StandardCharsets.UTF_8)));
+            case Tree.Reading.Refused(var findings) ->
+                throw UserError.badInputLine("cannot read the stack at this commit: "
+                        + findings.getFirst().path() + ": "
+                        + findings.getFirst().saw() + " "
+                        + findings.getFirst().remedy());
+        }
+        String folder = Objects.requireNonNullElse(stack.spec().path, "");
+        stack.passedBackend()
+                .ifPresent(any -> files.put(
+                        (folder.isEmpty() ? "" : folder + "/") + BACKEND_OVERRIDE,
+                        "terraform {\n  backend \"s3\" {\n    profile = \"" + EmergencyProfile.BACKEND
+                                + "\"\n  }\n}\n"));
+        return files;
+    }
+}
