@@ -503,6 +503,10 @@ spec:
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
+                  stateObject:
+                    description: "The state object of spec.backend at the time of the check, as s3://BUCKET/KEY."
+                    maxLength: 2048
+                    type: string
                   version:
                     description: The version of the stack that was checked.
                     type: integer
@@ -635,6 +639,10 @@ spec:
                             minimum: 0.0
                             type: integer
                         type: object
+                      outsideWrites:
+                        description: "The outside writes and take-ins since that commit was applied, in words. The commit lacks their edits."
+                        maxLength: 1000
+                        type: string
                       resources:
                         description: "The first 50 of them, those changed outside Holdpoint first."
                         items:

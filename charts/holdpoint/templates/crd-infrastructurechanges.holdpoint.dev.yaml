@@ -1357,6 +1357,9 @@ spec:
                       description: The other change that was rejected; absent for this change.
                       maxLength: 253
                       type: string
+                    contained:
+                      description: "True if that separate change's edit is on the base branch, and this plan contains it."
+                      type: boolean
                     difference:
                       description: How the current plan differs from the rejected one.
                       maxLength: 2000
@@ -1378,6 +1381,13 @@ spec:
                     pullRequest:
                       description: The number of the pull request that was rejected.
                       type: integer
+                    revert:
+                      description: "Shell commands that revert the rejected edit, if it is on the base branch."
+                      maxLength: 4000
+                      type: string
+                    revertHere:
+                      description: "True if those commands push to this pull request, because a take-in holds all others."
+                      type: boolean
                     revised:
                       description: True if the rejected plan was of other edits than the current one.
                       type: boolean

@@ -92,6 +92,14 @@ spec:
                 description: The run's provider lock file.
                 maxLength: 65536
                 type: string
+              outdatedUpstreams:
+                description: "The upstream stacks whose state was written outside Holdpoint, and not taken in, when the plan was made."
+                items:
+                  maxLength: 63
+                  type: string
+                maxItems: 32
+                type: array
+                x-kubernetes-list-type: atomic
               round:
                 description: The round that the plan belongs to.
                 minimum: 1.0

@@ -88,6 +88,11 @@ spec:
                     minItems: 1
                     type: array
                     x-kubernetes-list-type: atomic
+                  role:
+                    description: "ARN of a role that the attestor assumes for the bucket, the lock table and their keys, if they are in another AWS account. A bare dynamodb_table is a table of this role's account. Only the attestor may be able to assume it."
+                    maxLength: 512
+                    pattern: "^arn:aws[a-z-]{0,16}:iam::[0-9]{12}:role/[A-Za-z0-9_+=,.@/-]{1,400}$"
+                    type: string
                   type:
                     description: "Type of the backend. Only s3 is supported, also with an S3-compatible store."
                     maxLength: 16
@@ -999,6 +1004,10 @@ spec:
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
+                  stateObject:
+                    description: "The state object of spec.backend at the time of the check, as s3://BUCKET/KEY."
+                    maxLength: 2048
+                    type: string
                   version:
                     description: The version of the stack that was checked.
                     type: integer
@@ -1131,6 +1140,10 @@ spec:
                             minimum: 0.0
                             type: integer
                         type: object
+                      outsideWrites:
+                        description: "The outside writes and take-ins since that commit was applied, in words. The commit lacks their edits."
+                        maxLength: 1000
+                        type: string
                       resources:
                         description: "The first 50 of them, those changed outside Holdpoint first."
                         items:

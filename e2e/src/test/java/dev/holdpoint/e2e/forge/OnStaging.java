@@ -9,17 +9,20 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.StackTrigger;
 import dev.holdpoint.api.StagingSpec;
 import dev.holdpoint.api.StagingState;
 import dev.holdpoint.e2e.runner.EnginePods;
 import dev.holdpoint.reconcile.pullrequest.PlanHeads;
 import dev.holdpoint.testing.Shop;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** The set-up of a test in which the stack prod names the stack stage, and both call one module. */
 abstract class OnStaging extends OnSeveralStacks {
@@ -32,6 +35,11 @@ abstract class OnStaging extends OnSeveralStacks {
 
     /** @param soak null for none */
     void installStaging(String first, String soak) throws IOException {
+        installStaging(first, soak, prod -> {}, settings -> {});
+    }
+
+    void installStaging(String first, String soak, Consumer<StackSpec> prod, Consumer<HasMetadata> adjust)
+            throws IOException {
         String engine = EnginePods.engineDigest();
         shop(settings -> {
             if (settings instanceof InfrastructureStack stack) {
@@ -39,6 +47,7 @@ abstract class OnStaging extends OnSeveralStacks {
                 stack.getSpec().sharedPaths = List.of("modules");
                 stack.getSpec().engine.sha256 = engine;
             }
+            adjust.accept(settings);
         });
         cloneAs("ada")
                 .commit(MODULE, module("nobody", "10.0.0.0/24"))
@@ -51,6 +60,7 @@ abstract class OnStaging extends OnSeveralStacks {
             stack.staging = new StagingSpec();
             stack.staging.stack = first;
             stack.staging.soak = soak;
+            prod.accept(stack);
         });
     }
 

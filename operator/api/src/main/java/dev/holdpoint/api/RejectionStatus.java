@@ -43,6 +43,16 @@ public final class RejectionStatus {
     @JsonPropertyDescription("True if it is of a separate change that acted on the same resources.")
     public Boolean separate;
 
+    @JsonPropertyDescription("True if that separate change's edit is on the base branch, and this plan contains it.")
+    public Boolean contained;
+
+    @Size(max = 4000)
+    @JsonPropertyDescription("Shell commands that revert the rejected edit, if it is on the base branch.")
+    public String revert;
+
+    @JsonPropertyDescription("True if those commands push to this pull request, because a take-in holds all others.")
+    public Boolean revertHere;
+
     @JsonPropertyDescription("True if the person is no longer on the roster.")
     public Boolean leftRoster;
 

@@ -64,10 +64,12 @@ record RejectionHold(Changes changes, RoundJudge judge, ReviewReader reviews, Cl
     @Override
     public Optional<Outcome> beforeRelease(Ordered seen) {
         Optional<Long> own = ChangeGroup.pullRequest(seen.change());
-        // The apply pod stops for a rejection of its own pull request, and knows no earlier revision beyond it.
+        // The apply pod stops for a rejection of its own pull request or of an edit in its plan. It knows no earlier
+        // revision beyond that.
         return seen.late().stream()
                 .flatMap(count -> count.rejections().named().stream())
                 .filter(it -> it.blocks()
+                        && !it.followed()
                         && !it.poll()
                                 .template()
                                 .subject()

@@ -7,11 +7,14 @@ import dev.holdpoint.core.approval.Roster;
 import dev.holdpoint.core.approval.RoundScope;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Rejection;
+import dev.holdpoint.core.ledger.TakeIns;
 import dev.holdpoint.core.text.NameList;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import dev.holdpoint.reconcile.round.RoundJudge;
 import dev.holdpoint.review.text.RejectionText;
+import dev.holdpoint.review.text.RevertCommands;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +25,9 @@ import java.util.stream.Collectors;
 /** Describes the rejections that concern a round, for its status. */
 final class RejectionReport {
     private static final int MAX_REJECTIONS = 32;
+
+    /** Keeps the commands within their status field. After their revert, the comment lists the next commits. */
+    private static final int MAX_REVERTED = 100;
 
     private RejectionReport() {}
 
@@ -63,7 +69,8 @@ final class RejectionReport {
         status.blocks = rejection.blocks();
         status.overruledBy = rejection.overruledBy().isEmpty() ? null : String.join(", ", rejection.overruledBy());
         status.leftRoster = rejection.effect() == Rejection.Effect.LEFT_ROSTER ? true : null;
-        status.separate = rejection.effect() == Rejection.Effect.SEPARATE ? true : null;
+        status.separate = (rejection.followed() || rejection.effect() == Rejection.Effect.SEPARATE) ? true : null;
+        status.contained = rejection.followed() ? true : null;
         Optional<Sha256> revision = count.poll().scope().map(RoundScope::revision);
         boolean revised = rejection
                 .poll()
@@ -75,7 +82,10 @@ final class RejectionReport {
             status.toOverrule = rejection.required() + 1;
             status.mayOverrule = mayOverrule(rejection, context, count);
         }
-        if (revised && status.stack.equals(context.stack())) {
+        if (rejection.blocks() && !rejection.toRevert().isEmpty()) {
+            revert(status, rejection, context);
+        }
+        if (revised && !rejection.followed() && status.stack.equals(context.stack())) {
             rejection
                     .poll()
                     .scope()
@@ -83,6 +93,19 @@ final class RejectionReport {
                     .ifPresent(difference -> status.difference = RejectionText.difference(difference));
         }
         return status;
+    }
+
+    /** A take-in holds every pull request but its own, so a separate revert could not be applied. */
+    private static void revert(RejectionStatus status, Rejection rejection, ChangeContext context) {
+        RevertCommands commands = new RevertCommands(
+                context.settings().repository().getSpec().baseBranch,
+                rejection.toRevert().stream().limit(MAX_REVERTED).toList());
+        Optional<String> emergency = ChangeOrigin.pullRequest(context.change())
+                .filter(pull ->
+                        new TakeIns(context.history()).awaited(context.stack()).contains(pull.number()))
+                .flatMap(ChangeOrigin.PullRequest::branch);
+        status.revert = emergency.map(commands::on).orElseGet(commands::onNewBranch);
+        status.revertHere = emergency.isPresent() ? true : null;
     }
 
     private static int mayOverrule(Rejection rejection, ChangeContext context, RoundJudge.Counted count) {

@@ -43,7 +43,8 @@ record TakeInHold(Forges forges, Clock clock) implements ApplyHold {
                         "approved, and held: " + context.stack()
                                 + " was changed outside Holdpoint, and this plan may undo that. Approve "
                                 + String.join(" and ", unmerged)
-                                + " with the outside edits first. If those edits are not wanted, an approver runs `"
+                                + " with the outside edits first." + revertAdvice(seen)
+                                + " If those edits are not wanted, an approver runs `"
                                 + resume + "`",
                         Actor.PLATFORM,
                         WaitReason.TAKE_IN.cause().endedBy(resume)),
@@ -56,6 +57,13 @@ record TakeInHold(Forges forges, Clock clock) implements ApplyHold {
                 .filter(number -> !isMerged(forges, context, number))
                 .map(number -> "pull request " + number)
                 .toList();
+    }
+
+    /** The awaited pull request has the base branch's rejected edit too, and this change may be the revert that would free it. */
+    private static String revertAdvice(Rendered seen) {
+        return seen.votes().rejections().awaitsRevert().get()
+                ? " If a rejected edit of the base branch blocks that pull request, add the revert to it; its comment has the commands."
+                : "";
     }
 
     /** The ledger has no entry for a pull request that a person merged. */

@@ -21,6 +21,7 @@ import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.RejectionLifted;
+import dev.holdpoint.core.ledger.RejectionRules;
 import dev.holdpoint.core.ledger.Rejections;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
 import dev.holdpoint.core.ledger.SettingsRecorded;
@@ -233,7 +234,8 @@ final class Waiting {
         votes(round, now);
         Set<String> rejecters = ledger.settings()
                 .rosterAt(Long.MAX_VALUE)
-                .map(roster -> new Rejections(ledger.history().proven()).blocking(template, roster))
+                .map(roster -> RejectionRules.blockersByLedger(
+                        new Rejections(ledger.history().proven()), template, roster))
                 .orElse(Set.of());
         if (approved.isPresent()) {
             ordered(approved.get());

@@ -146,6 +146,7 @@ final class PullRequestPerformer {
             case ANSWER_LATE_REVIEWS ->
                 done(() -> shown.ifPresent(
                         it -> UncountedReviews.answerLate(seen.discussion(), it.changes(), parts.commands())));
+            case OFFER_REVERT -> done(() -> AbandonedFollowUp.answer(seen.discussion(), parts.commands()));
             case ANSWER_COMMANDS -> done(() -> parts.commands().answer(seen.commands.get()));
             case READ_FEEDBACK -> {
                 shown.ifPresent(it -> UncountedReviews.answer(seen.discussion(), it.changes(), parts.commands()));

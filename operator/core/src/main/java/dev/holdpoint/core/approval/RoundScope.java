@@ -10,13 +10,15 @@ import java.util.Optional;
  * @param pullRequest empty without a forge
  * @param required the approvals that the round needs; one more overrules a rejection
  * @param resources those of the plan, in the entry of a rejection only
+ * @param edit in the entry of a rejection only
  */
-public record RoundScope(Sha256 revision, Optional<Long> pullRequest, int required, PlannedResources resources) {
+public record RoundScope(
+        Sha256 revision, Optional<Long> pullRequest, int required, PlannedResources resources, RejectedEdit edit) {
     public RoundScope(Sha256 revision, Optional<Long> pullRequest, int required) {
-        this(revision, pullRequest, required, PlannedResources.NONE);
+        this(revision, pullRequest, required, PlannedResources.NONE, RejectedEdit.NONE);
     }
 
-    public RoundScope with(PlannedResources planned) {
-        return new RoundScope(revision, pullRequest, required, planned);
+    public RoundScope with(PlannedResources planned, RejectedEdit rejected) {
+        return new RoundScope(revision, pullRequest, required, planned, rejected);
     }
 }

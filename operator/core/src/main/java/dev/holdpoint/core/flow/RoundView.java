@@ -8,7 +8,7 @@ import java.util.Optional;
  * The facts of a round that come from other rounds and changes.
  *
  * @param rejections those that the round must name
- * @param everRejected whether the ledger has any rejection of the pull request or of an earlier revision
+ * @param everRejected whether the ledger has any rejection of the pull request, of an earlier revision, or of an edit in the plan
  * @param approvable whether an approval of an outdated plan can count for the next one
  * @param ahead the first change in the stack's line, if that comes before this one
  */

@@ -13,6 +13,8 @@ import java.util.Optional;
  * @param signed false for a forge review
  * @param required the quorum of the rejected stack; one approval more overrules the rejection
  * @param overruledBy empty unless it is overruled for the round's revision
+ * @param followed whether it is of another pull request, and concerns the round because that contains its edit
+ * @param toRevert the commits of the base branch from which the round has the rejected edit, newest first
  */
 public record Rejection(
         String person,
@@ -21,7 +23,9 @@ public record Rejection(
         boolean signed,
         Effect effect,
         int required,
-        List<String> overruledBy) {
+        List<String> overruledBy,
+        boolean followed,
+        List<String> toRevert) {
     /** What the rejection means for the round. Each of these prevents auto-approval. */
     public enum Effect {
         /** An overruled rejection still blocks the round in which it was overruled. */
@@ -31,6 +35,11 @@ public record Rejection(
         LEFT_ROSTER,
         /** It is of a separate change that acted on the same resources. */
         SEPARATE
+    }
+
+    Rejection on(boolean otherPullRequest, List<String> commits) {
+        return new Rejection(
+                person, poll, pullRequest, signed, effect, required, overruledBy, otherPullRequest, commits);
     }
 
     public boolean blocks() {

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Decides which rejections the recorded decisions lift. The attestor writes an entry for each, and every reader checks it. */
-public final class RejectionLifts {
+final class RejectionLifts {
     private final Rejections rejections;
     private final VoteContext current;
     private final RevisionChain chain;
@@ -26,7 +26,7 @@ public final class RejectionLifts {
     /** The chain's decisions. */
     private final List<RecordedDecision> decisions;
 
-    private RejectionLifts(Rejections rejections, VoteContext current, RevisionChain chain) {
+    RejectionLifts(Rejections rejections, VoteContext current, RevisionChain chain) {
         this.rejections = rejections;
         this.current = current;
         this.chain = chain;
@@ -38,31 +38,15 @@ public final class RejectionLifts {
                 .toList();
     }
 
-    /**
-     * The entries that the ledger lacks for a round's revision.
-     *
-     * @param current has a scope
-     *
-     */
-    public static List<RejectionLifted> due(
-            Rejections rejections, VoteContext current, RevisionChain chain, Roster roster, ReviewAnswers clicks) {
-        List<RecordedDecision> standing = rejections.standing(chain);
-        return standing.isEmpty()
-                ? List.of()
-                : new RejectionLifts(rejections, current, chain).due(standing, roster, clicks);
-    }
-
-    private List<RejectionLifted> due(List<RecordedDecision> standing, Roster roster, ReviewAnswers clicks) {
+    /** @param standing the rejections that reach the round, and are not withdrawn */
+    List<RejectionLifted> due(List<RecordedDecision> standing, Roster roster, ReviewAnswers clicks) {
         List<RejectionLifted> due = new ArrayList<>();
         List<RecordedDecision> blocking = new ArrayList<>();
         for (RecordedDecision rejection : standing) {
-            if (isWithdrawn(rejection)
-                    || rejection.review().filter(clicks::withdraw).isPresent()) {
+            if (isWithdrawn(rejection, clicks)) {
                 due.add(entry(rejection, new Cause.Withdrawn(Optional.empty())));
-            } else if (!rejections.isLifted(rejection, revision)) {
-                if (isApproved(rejection)
-                        || (answers(current.stack(), rejection)
-                                && rejection.review().filter(clicks::approve).isPresent())) {
+            } else if (!rejections.lifts().isLifted(rejection, revision)) {
+                if (isApproved(rejection, clicks)) {
                     due.add(entry(rejection, new Cause.Approved(revision)));
                 } else {
                     blocking.add(rejection);
@@ -77,13 +61,26 @@ public final class RejectionLifts {
         return List.copyOf(due);
     }
 
+    /** A person who has rejected this pull request too means that rejection, and withdraws the other on its own pull request. */
+    private boolean isWithdrawn(RecordedDecision rejection, ReviewAnswers clicks) {
+        if (isFollowed(rejection)
+                && decisions.stream()
+                        .anyMatch(it ->
+                                it.decision() == Decision.REJECT && it.person().equals(rejection.person()))) {
+            return false;
+        }
+        return rejection.review().filter(clicks::withdraw).isPresent()
+                || decisions.stream().anyMatch(it -> withdraws(it, rejection));
+    }
+
     /** A withdrawal for one stack of a revision leaves the rejections of its other stacks. */
-    private boolean isWithdrawn(RecordedDecision rejection) {
-        return decisions.stream()
-                .anyMatch(it -> it.decision() == Decision.WITHDRAW
-                        && it.replaces(rejection)
-                        && !takesBackApproval(it)
-                        && (it.poll().stack().equals(rejection.poll().stack()) || !it.isOfRevision(rejection.poll())));
+    private boolean withdraws(RecordedDecision decision, RecordedDecision rejection) {
+        return decision.decision() == Decision.WITHDRAW
+                && decision.replaces(rejection)
+                && canAnswer(decision, rejection)
+                && !takesBackApproval(decision)
+                && (decision.poll().stack().equals(rejection.poll().stack())
+                        || !decision.isOfRevision(rejection.poll()));
     }
 
     /** A person who takes back their approval of a correction still objects to what they rejected. */
@@ -97,12 +94,25 @@ public final class RejectionLifts {
                 .isPresent();
     }
 
-    private boolean isApproved(RecordedDecision rejection) {
-        return decisions.stream()
-                .anyMatch(it -> it.approves()
-                        && it.replaces(rejection)
-                        && it.isOfRevision(current)
-                        && answers(it.poll().stack(), rejection));
+    private boolean isApproved(RecordedDecision rejection, ReviewAnswers clicks) {
+        boolean given = decisions.stream()
+                        .anyMatch(it -> it.approves()
+                                && it.replaces(rejection)
+                                && it.isOfRevision(current)
+                                && canAnswer(it, rejection)
+                                && answers(it.poll().stack(), rejection))
+                || (answers(current.stack(), rejection)
+                        && rejection.review().filter(clicks::approve).isPresent());
+        return given && rejections.lifts().counts(rejection, new Cause.Approved(revision));
+    }
+
+    private boolean isFollowed(RecordedDecision rejection) {
+        return !rejections.isIn(chain, rejection.poll());
+    }
+
+    /** An earlier round of another pull request may be from before the edit reached the base branch, so nobody saw the edit there. */
+    private boolean canAnswer(RecordedDecision decision, RecordedDecision rejection) {
+        return !isFollowed(rejection) || decision.poll().template().equals(current.template());
     }
 
     /** While the revision still has the rejected stack, only an approval of that stack answers the rejection. */
@@ -122,21 +132,18 @@ public final class RejectionLifts {
 
     private Optional<RejectionLifted> overruling(
             RecordedDecision rejected, List<RecordedDecision> approvals, Roster roster) {
-        Rejection rejection = rejections.rejection(rejected, current, Rejection.Effect.BLOCKS, List.of());
+        Rejection rejection = rejections.describe(rejected, current, Rejection.Effect.BLOCKS, List.of());
         List<RecordedDecision> later = approvals.stream()
                 .filter(it -> answers(it.poll().stack(), rejected)
+                        && canAnswer(it, rejected)
+                        && rejections.lifts().counts(rejected, new Cause.Overruled(revision, List.of(it.person())))
                         && roster.person(it.person())
                                 .filter(rejection::canBeOverruledBy)
                                 .isPresent())
                 .filter(it -> decisions.stream()
                         .filter(it::isSameAs)
                         .allMatch(same -> same.follows(
-                                rejected,
-                                rejections
-                                        .entries()
-                                        .get(rejected.index())
-                                        .entry()
-                                        .time())))
+                                rejected, rejections.entryOf(rejected).time())))
                 .toList();
         int required = later.stream()
                 .filter(it -> it.poll().stack().equals(rejected.poll().stack()))
@@ -154,49 +161,5 @@ public final class RejectionLifts {
                 rejection.person(),
                 rejection.digest(),
                 cause);
-    }
-
-    /**
-     * Why an entry does not follow from the earlier ones. A review or comment that takes back a review rests on the attestor's signature, as
-     * that review does. The audit checks the signature of a request.
-     */
-    static Optional<String> problem(List<Proven> before, RejectionLifted lift) {
-        List<RecordedDecision> all = IntStream.range(0, before.size())
-                .filter(i -> before.get(i).fact() instanceof Decided it
-                        && (it.person().equals(lift.person())
-                                || lift.overruledBy().contains(it.person())))
-                .mapToObj(i -> RecordedDecision.of(i, before.get(i).fact()).orElseThrow())
-                .toList();
-        Optional<RecordedDecision> found = all.stream()
-                .filter(it -> it.decision() == Decision.REJECT && lift.lifts(it))
-                .findFirst();
-        if (found.isEmpty()) {
-            return Optional.of("it lifts a rejection that is not recorded");
-        }
-        RecordedDecision rejection = found.get();
-        List<RecordedDecision> approvals = all.stream()
-                .filter(it -> it.approves()
-                        && it.poll()
-                                .scope()
-                                .map(scope -> lift.covers(scope.revision()))
-                                .orElse(true))
-                .toList();
-        boolean follows = switch (lift.cause()) {
-            case Cause.Withdrawn cause ->
-                cause.request().isPresent()
-                        || rejection.review().isPresent()
-                        || all.stream().anyMatch(it -> it.decision() == Decision.WITHDRAW && it.replaces(rejection));
-            case Cause.Approved cause ->
-                rejection.review().isPresent() || approvals.stream().anyMatch(it -> it.replaces(rejection));
-            case Cause.Overruled cause ->
-                cause.by().size() > rejection.required()
-                        && !cause.by().contains(lift.person())
-                        && cause.by().stream()
-                                .allMatch(person -> approvals.stream()
-                                        .anyMatch(it -> it.person().equals(person) && it.index() > rejection.index()));
-        };
-        return follows
-                ? Optional.empty()
-                : Optional.of("the decisions that were recorded after the rejection do not lift it");
     }
 }

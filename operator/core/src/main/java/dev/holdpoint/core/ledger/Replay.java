@@ -40,7 +40,7 @@ final class Replay {
             case SettingsRecorded it -> settings(it.document());
             case VoteRecorded it -> vote(it);
             case ReviewWitnessed it -> review(it);
-            case RejectionLifted it -> RejectionLifts.problem(history.proven(), it);
+            case RejectionLifted it -> RejectionAudit.problem(history.proven(), it);
             case PlanApproved it -> approved(it);
             case PodIntended it -> intent(it);
             case ChangeRefused it -> refused(it);

@@ -2,6 +2,7 @@ package dev.holdpoint.core.ledger;
 
 import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.approval.PlannedResources;
+import dev.holdpoint.core.approval.RejectedEdit;
 import dev.holdpoint.core.approval.RoundBasis;
 import dev.holdpoint.core.approval.RoundContent;
 import dev.holdpoint.core.approval.RoundScope;
@@ -21,6 +22,7 @@ final class VoteContextRecord {
     private static final String REVISION = "Revision-SHA256";
     private static final String PULL_REQUEST = "Of-Pull-Request";
     private static final String RESOURCES = "resources.txt";
+    private static final String EDIT = "edit.txt";
 
     private VoteContextRecord() {}
 
@@ -40,7 +42,10 @@ final class VoteContextRecord {
                                 in.small("Required"),
                                 in.optionalAttachment(RESOURCES)
                                         .map(PlannedResources::parse)
-                                        .orElse(PlannedResources.NONE))),
+                                        .orElse(PlannedResources.NONE),
+                                in.optionalAttachment(EDIT)
+                                        .map(RejectedEdit::parse)
+                                        .orElse(RejectedEdit.NONE))),
                 in.optional("Edits-SHA256")
                         .map(any -> new RoundContent(
                                 in.digest("Edits-SHA256"), in.digest("Shown-SHA256"), in.small("Required"))));
@@ -98,6 +103,10 @@ final class VoteContextRecord {
                 .map(RoundScope::resources)
                 .filter(it -> !it.equals(PlannedResources.NONE))
                 .ifPresent(it -> files.put(RESOURCES, it.render()));
+        poll.scope()
+                .map(RoundScope::edit)
+                .filter(it -> !it.equals(RejectedEdit.NONE))
+                .ifPresent(it -> files.put(EDIT, it.render()));
         return files;
     }
 }

@@ -5,123 +5,24 @@ import static dev.holdpoint.core.approval.Decision.REJECT;
 import static dev.holdpoint.core.approval.Decision.WITHDRAW;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.holdpoint.core.approval.ApprovalStatement;
-import dev.holdpoint.core.approval.Decision;
-import dev.holdpoint.core.approval.ForgeAccount;
 import dev.holdpoint.core.approval.ForgeReview;
 import dev.holdpoint.core.approval.NamedRosters;
-import dev.holdpoint.core.approval.Origin;
 import dev.holdpoint.core.approval.PlannedResources;
-import dev.holdpoint.core.approval.ReviewAnswers;
-import dev.holdpoint.core.approval.Roster;
+import dev.holdpoint.core.approval.RejectedEdit;
 import dev.holdpoint.core.approval.RoundContent;
-import dev.holdpoint.core.approval.RoundScope;
-import dev.holdpoint.core.approval.SignedTag;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.flow.BallotView;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which rejections block, through a real chain of entries. No tag is signed, because the attestor verifies tags before it records them. */
-class RejectionsTest {
-    private static final List<String> PEOPLE = List.of("ada", "ben", "carl", "dora", "erin");
-
-    private final Book book = new Book();
-    private final Map<String, Set<String>> stacks = new HashMap<>();
-    private Roster roster = NamedRosters.of(PEOPLE.toArray(String[]::new));
-    private Instant now = Book.NOON;
-    private int reviews;
-
-    /** A round of pull request 12. Its plan acts on a resource named after its stack. */
-    private VoteContext round(String revision, String stack, int number, int required) {
-        return round(12, revision, stack, number, required);
-    }
-
-    private VoteContext round(long pull, String revision, String stack, int number, int required) {
-        ApprovalStatement of = Book.template(number);
-        String name = revision + "-" + stack;
-        String uid = UUID.nameUUIDFromBytes(Book.bytes(name)).toString();
-        stacks.computeIfAbsent(revision, any -> new HashSet<>()).add(stack);
-        ApprovalStatement template = ApprovalStatement.parse(
-                        Book.bytes(new String(of.render(), StandardCharsets.US_ASCII)
-                                .replace(Book.UID, uid)
-                                .replace("more-memory", name)))
-                .orThrow();
-        return new VoteContext(template, "a".repeat(40), stack, new Origin("agent", Set.of()))
-                .with(new RoundScope(
-                        Book.digest(revision),
-                        Optional.of(pull),
-                        required,
-                        PlannedResources.of(Map.of("a." + stack + "[0]", revision))));
-    }
-
-    private Fact tag(VoteContext round, String person, Decision decision, int number, Instant time) {
-        String name = round.template().tagPrefix() + person + "/" + number;
-        String raw = "object " + round.previewCommit() + "\ntype commit\ntag " + name + "\ntagger x <x> "
-                + time.getEpochSecond() + " +0000\n\n" + decision + "\n-----BEGIN \n";
-        return new VoteRecorded(round, person, decision, "key", new SignedTag(name, Book.bytes(raw)));
-    }
-
-    private void sign(VoteContext round, String person, Decision decision) {
-        now = now.plusSeconds(1);
-        book.add(tag(round, person, decision, book.entries.size() + 1, now), now);
-    }
-
-    private ForgeReview review(String person, Decision decision) {
-        now = now.plusSeconds(1);
-        return new ForgeReview(
-                new ForgeAccount("git.example", PEOPLE.indexOf(person) + 1),
-                12,
-                ++reviews,
-                decision,
-                "a".repeat(40),
-                now,
-                false);
-    }
-
-    private ReviewWitnessed record(VoteContext round, String person, ForgeReview review) {
-        ReviewWitnessed seen = new ReviewWitnessed(round, person, review, Instant.EPOCH);
-        book.add(seen, now);
-        return seen;
-    }
-
-    private ReviewWitnessed click(VoteContext round, String person, Decision decision) {
-        return record(round, person, review(person, decision));
-    }
-
-    private Rejections rejections() {
-        return new Rejections(book.history().proven());
-    }
-
-    /** Records the lifts that are due, as the attestor does, and describes what is left. */
-    private List<String> of(VoteContext round, ForgeReview... uncounted) {
-        RoundScope scope = round.scope().orElseThrow();
-        RevisionChain chain = new RevisionChain(
-                round.template().subject().uid(),
-                Set.of(),
-                Set.of(scope.pullRequest().orElseThrow()),
-                stacks.get(round.template().subject().name().split("-")[0]));
-        RejectionLifts.due(rejections(), round, chain, roster, new ReviewAnswers(List.of(uncounted), Map.of()))
-                .forEach(lift -> book.add(lift, now));
-        assertThat(RejectionLifts.due(
-                        rejections(), round, chain, roster, new ReviewAnswers(List.of(uncounted), Map.of())))
-                .isEmpty();
-        return rejections().concerning(round, chain, scope::resources, roster, now).stream()
-                .map(it -> it.person() + " " + it.effect() + (it.overruledBy().isEmpty() ? "" : " " + it.overruledBy()))
-                .toList();
-    }
-
+/** Which rejections block the rounds of their own pull request, and which are named on others. */
+class RejectionsTest extends OnDecisions {
     @Test
     void a_rejection_blocks_every_stack_round_and_revision_of_its_pull_request() {
         sign(round("v1", "app", 1, 1), "ben", REJECT);
@@ -146,6 +47,56 @@ class RejectionsTest {
         sign(round("v2", "app", 1, 1), "ben", APPROVE);
         sign(round("v2", "app", 1, 1), "ben", WITHDRAW);
         assertThat(of(round("v3", "app", 1, 1))).containsExactly("ben BLOCKS");
+    }
+
+    @Test
+    void a_withdrawn_approval_lifts_nothing_until_it_is_given_again() {
+        VoteContext round = round("v1", "app", 1, 1);
+        sign(round, "ben", REJECT);
+        sign(round, "ben", APPROVE);
+        assertThat(of(round)).isEmpty();
+
+        sign(round, "ben", WITHDRAW);
+        assertThat(of(round)).containsExactly("ben BLOCKS");
+        assertThat(RejectionRules.blockersByLedger(rejections(), round.template(), roster))
+                .containsExactly("ben");
+
+        sign(round, "ben", APPROVE);
+        assertThat(of(round)).isEmpty();
+        assertThat(book.history().proven())
+                .filteredOn(it -> it.fact() instanceof RejectionLifted)
+                .hasSize(1);
+    }
+
+    @Test
+    void a_click_lifts_nothing_once_it_is_dismissed_or_withdrawn() {
+        VoteContext round = round("v1", "app", 1, 1);
+        click(round, "ben", REJECT);
+        ReviewWitnessed first = click(round, "ben", APPROVE);
+        assertThat(of(round, first.review())).isEmpty();
+
+        book.add(first.dismissal(), now);
+        assertThat(of(round)).containsExactly("ben BLOCKS");
+
+        ReviewWitnessed second = click(round, "ben", APPROVE);
+        assertThat(of(round, second.review())).isEmpty();
+        sign(round, "ben", WITHDRAW);
+        assertThat(of(round, second.review())).containsExactly("ben BLOCKS");
+    }
+
+    @Test
+    void an_overruling_outlasts_the_forges_dismissal_but_not_a_withdrawal() {
+        VoteContext round = round("v1", "app", 1, 1);
+        VoteContext next = round("v1", "app", 2, 1);
+        sign(round, "ben", REJECT);
+        ReviewWitnessed ada = click(round, "ada", APPROVE);
+        sign(round, "carl", APPROVE);
+        of(round);
+
+        book.add(ada.dismissal(), now);
+        assertThat(of(next)).containsExactly("ben OVERRULED [ada, carl]");
+        sign(next, "carl", WITHDRAW);
+        assertThat(of(next)).containsExactly("ben BLOCKS");
     }
 
     @Test
@@ -229,13 +180,14 @@ class RejectionsTest {
         VoteContext own = round("v1", "app", 1, 1);
         assertThat(BallotView.Denied.of(
                                 Set.of("erin"),
-                                rejections()
-                                        .concerning(
+                                new RejectionRules(
+                                                rejections(),
                                                 own,
                                                 RevisionChain.of("", Optional.of(12L)),
                                                 () -> PlannedResources.NONE,
-                                                roster,
-                                                now))
+                                                EditSearch.NONE,
+                                                roster)
+                                        .concerning(now))
                         .lapsed())
                 .isTrue();
     }
@@ -246,7 +198,9 @@ class RejectionsTest {
         VoteContext again = round(13, "w1", "app", 1, 1);
         now = now.plus(Duration.ofDays(13));
         assertThat(of(again)).containsExactly("ben SEPARATE");
-        assertThat(of(again.with(again.scope().orElseThrow().with(PlannedResources.of(Map.of("a.other", ""))))))
+        assertThat(of(again.with(again.scope()
+                        .orElseThrow()
+                        .with(PlannedResources.of(Map.of("a.other", "")), RejectedEdit.NONE))))
                 .isEmpty();
         assertThat(of(round(14, "x1", "dns", 1, 1))).isEmpty();
 
@@ -255,10 +209,14 @@ class RejectionsTest {
     }
 
     @Test
-    void a_rejection_that_was_lifted_is_not_named_on_separate_changes() {
+    void approving_a_correction_does_not_end_the_notice_but_approving_the_rejected_version_does() {
         click(round("v1", "app", 1, 1), "ben", REJECT);
         click(round("v2", "app", 1, 1), "ben", APPROVE);
-        of(round("v2", "app", 1, 1));
+        assertThat(of(round("v2", "app", 1, 1))).isEmpty();
+        assertThat(of(round(13, "w1", "app", 1, 1))).containsExactly("ben SEPARATE");
+
+        click(round("v1", "app", 2, 1), "ben", APPROVE);
+        assertThat(of(round("v1", "app", 2, 1))).isEmpty();
         assertThat(of(round(13, "w1", "app", 1, 1))).isEmpty();
     }
 

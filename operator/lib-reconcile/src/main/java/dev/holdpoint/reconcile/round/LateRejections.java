@@ -4,6 +4,7 @@ import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.Dissent;
 import dev.holdpoint.core.approval.ForgeReview;
+import dev.holdpoint.core.approval.PlannedResources;
 import dev.holdpoint.core.approval.Quorum;
 import dev.holdpoint.core.approval.ReviewAnswers;
 import dev.holdpoint.core.approval.RoundFacts;
@@ -13,9 +14,10 @@ import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.approval.VoteVerifier;
 import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.EditSearch;
 import dev.holdpoint.core.ledger.Fact;
 import dev.holdpoint.core.ledger.RejectionLifted;
-import dev.holdpoint.core.ledger.RejectionLifts;
+import dev.holdpoint.core.ledger.RejectionRules;
 import dev.holdpoint.core.ledger.Rejections;
 import dev.holdpoint.core.ledger.RevisionChain;
 import dev.holdpoint.core.ledger.VoteRecorded;
@@ -81,13 +83,14 @@ public record LateRejections(ChangeContext context, IntFunction<Optional<VoteCon
     public static List<RejectionLifted> liftsAtEnd(ChangeContext context, RevisionChain chain) {
         return context.history().polls(context.uid()).reversed().stream()
                 .limit(1)
-                .flatMap(poll -> RejectionLifts.due(
-                        new Rejections(context.history().proven()),
-                        RoundScopes.scoped(context, poll),
-                        chain,
-                        context.settings().roster(),
-                        ReviewAnswers.NONE)
-                        .stream())
+                .flatMap(poll -> new RejectionRules(
+                                new Rejections(context.history().proven()),
+                                RoundScopes.scoped(context, poll),
+                                chain,
+                                () -> PlannedResources.NONE,
+                                EditSearch.NONE,
+                                context.settings().roster())
+                        .due(ReviewAnswers.NONE).stream())
                 .filter(lift -> !(lift.cause() instanceof RejectionLifted.Cause.Overruled))
                 .toList();
     }

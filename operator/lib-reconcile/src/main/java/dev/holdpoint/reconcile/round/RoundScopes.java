@@ -5,6 +5,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.approval.Decision;
 import dev.holdpoint.core.approval.PlannedResources;
 import dev.holdpoint.core.approval.Quorum;
+import dev.holdpoint.core.approval.RejectedEdit;
 import dev.holdpoint.core.approval.RoundScope;
 import dev.holdpoint.core.approval.VoteContext;
 import dev.holdpoint.core.digest.Sha256;
@@ -57,7 +58,7 @@ public final class RoundScopes {
 
     /**
      * The entries of one read, ready for the ledger. Rejections come last, because an approval that was read with one has not seen it.
-     * They list the resources of their plan, whose preview is deleted when the change ends.
+     * They describe their plan and its edit, whose commits are deleted when the change ends.
      */
     public static List<Fact> toRecord(ChangeContext context, List<Fact> facts) {
         return facts.stream()
@@ -68,9 +69,13 @@ public final class RoundScopes {
 
     private static Fact described(ChangeContext context, Decided decided) {
         VoteContext poll = scoped(context, decided.poll());
-        return decided.with(poll.with(poll.scope()
-                .orElseThrow()
-                .with(decided.decision() == Decision.REJECT ? resources(context, poll) : PlannedResources.NONE)));
+        RoundScope scope = poll.scope().orElseThrow();
+        return decided.with(poll.with(
+                decided.decision() == Decision.REJECT
+                        ? scope.with(
+                                resources(context, poll),
+                                new BaseEdits(context, poll.template().subject().changeCommit()).toRecord())
+                        : scope.with(PlannedResources.NONE, RejectedEdit.NONE)));
     }
 
     static PlannedResources resources(ChangeContext context, VoteContext poll) {

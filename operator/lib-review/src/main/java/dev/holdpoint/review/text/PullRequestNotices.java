@@ -120,6 +120,15 @@ public final class PullRequestNotices {
                 + "If the forge blocks the merge for that review, the change also waits until " + dismissal + ".\n";
     }
 
+    /** The reply when a follow-up ends without an apply. */
+    public static String leftOnBase(List<String> stacks, RevertCommands revert) {
+        return "**This pull request's edit stays on " + MarkdownText.code(revert.base())
+                + "**, because other stacks have applied it. It still comes with the next change of "
+                + stacks.stream().map(MarkdownText::code).collect(Collectors.joining(", "))
+                + ", unless somebody has rejected it. To revert it, run:\n"
+                + RevertCommands.markdown(revert.onNewBranch(), false);
+    }
+
     /** @param running the changes whose applies have not ended */
     public static String tooLate(String person, List<String> running) {
         return "The rejection by " + MarkdownText.code(person)

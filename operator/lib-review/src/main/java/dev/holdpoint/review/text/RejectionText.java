@@ -36,7 +36,9 @@ public final class RejectionText {
             what = (rejection.pullRequest == null
                             ? "the change " + code.apply(rejection.change)
                             : "pull request " + rejection.pullRequest)
-                    + ", which acted on the same resources";
+                    + (isSet(rejection.contained)
+                            ? ", whose edit is on the base branch and in this plan"
+                            : ", which acted on the same resources");
         } else if (isSet(rejection.revised)) {
             what = "an earlier revision";
         } else {
@@ -82,12 +84,33 @@ public final class RejectionText {
             }
         }
         return differences.entrySet().stream()
-                .map(it -> "\n" + it.getKey() + "\n"
-                        + (it.getValue().isEmpty()
-                                ? ""
-                                : "\nCompared with the rejected plan:\n\n"
-                                        + MarkdownText.fenced(String.join("\n", it.getValue()))))
-                .collect(Collectors.joining());
+                        .map(it -> "\n" + it.getKey() + "\n"
+                                + (it.getValue().isEmpty()
+                                        ? ""
+                                        : "\nCompared with the rejected plan:\n\n"
+                                                + MarkdownText.fenced(String.join("\n", it.getValue()))))
+                        .collect(Collectors.joining())
+                + changes.stream()
+                        .flatMap(change -> shown(change).stream())
+                        .filter(it -> it.revert != null)
+                        .map(RejectionText::revert)
+                        .distinct()
+                        .limit(MOST_NAMED)
+                        .collect(Collectors.joining());
+    }
+
+    private static String revert(RejectionStatus rejection) {
+        String why;
+        if (isSet(rejection.revertHere)) {
+            why =
+                    "To go ahead without the rejected edit, **add its revert to this pull request**: a take-in holds every other one. The person who pushes the revert cannot approve, so this pull request's author should run:";
+        } else if (isSet(rejection.contained)) {
+            why = "To go ahead without the rejected edit, revert it:";
+        } else {
+            why =
+                    "**The rejected edit is already on the base branch**, and blocks every plan that contains it. To revert it, run:";
+        }
+        return "\n" + why + "\n" + RevertCommands.markdown(rejection.revert, isSet(rejection.revertHere));
     }
 
     /** An overruling stays on record after the change has ended. */
@@ -110,8 +133,9 @@ public final class RejectionText {
             return what + (isSet(rejection.leftRoster) ? ", and has left the roster" : "")
                     + ".** Check that the objection is met. It does not block this plan, but no rule approves it automatically.";
         }
-        String name = Optional.ofNullable(change.getStatus().pullRequest)
-                .map(pull -> pull.number)
+        String name = Optional.ofNullable(rejection.pullRequest)
+                .filter(any -> isSet(rejection.contained))
+                .or(() -> Optional.ofNullable(change.getStatus().pullRequest).map(pull -> pull.number))
                 .map(String::valueOf)
                 .orElseGet(() -> ChangeIds.of(change).toString());
         return what + ".** Nothing is applied until they approve this revision"
@@ -123,6 +147,9 @@ public final class RejectionText {
     private static String overruling(RejectionStatus rejection, InfrastructureChange change) {
         if (rejection.toOverrule == null) {
             return "";
+        }
+        if (rejection.mayOverrule < rejection.toOverrule && rejection.revert != null) {
+            return " Too few people are on the roster to overrule them.";
         }
         return rejection.mayOverrule >= rejection.toOverrule
                 ? " To overrule them, " + rejection.toOverrule + " other people must approve from now on."

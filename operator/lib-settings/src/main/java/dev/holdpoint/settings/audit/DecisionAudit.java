@@ -31,6 +31,7 @@ import dev.holdpoint.core.ledger.LedgerGap;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
+import dev.holdpoint.core.ledger.RejectionAudit;
 import dev.holdpoint.core.ledger.RejectionLifted;
 import dev.holdpoint.core.ledger.Rejections;
 import dev.holdpoint.core.ledger.ReviewWitnessed;
@@ -172,7 +173,7 @@ public final class DecisionAudit {
     }
 
     private Optional<String> ignoredRejections(PlanApproved order, Roster roster) {
-        return Optional.of(hasRejection ? new Rejections(before).ignoredBy(order, roster) : Set.<String>of())
+        return Optional.of(hasRejection ? RejectionAudit.ignoredBy(before, order, roster) : Set.<String>of())
                 .filter(people -> !people.isEmpty())
                 .map(people -> "its pull request was rejected by " + String.join(", ", people));
     }

@@ -67,9 +67,18 @@ record ConclusionFlow(PullRequestSnapshot seen, Replies<PullRequestStep> steps, 
 
     private PullRequestStep conclude() {
         return closed.alarm(seen.pull())
+                .takeIf(isAbandonedFollowUp(), Action.OFFER_REVERT)
                 .then(() -> seen.change().isAppliedInFull() && seen.pull().state() != PullState.MERGED
                         ? applied()
                         : leave(""));
+    }
+
+    private boolean isAbandonedFollowUp() {
+        PullRequestSnapshot.Change change = seen.change();
+        return change.followUp()
+                && (change.phase() == FlowPhase.WITHDRAWN || change.phase() == FlowPhase.EXPIRED)
+                && !change.isWithdrawnFor(WithdrawalReason.Cause.PLANNED_AGAIN)
+                && !seen.isReplaced();
     }
 
     private PullRequestStep applied() {

@@ -32,6 +32,7 @@ public record PullRequestSnapshot(
      * @param observed whether its stack only observes
      * @param uninvited whether it was refused because its requester may not ask at all
      * @param awaitsUpdate whether the base branch is to be merged into its branch now
+     * @param followUp whether other stacks of its pull request were applied and merged without it
      */
     public record Change(
             FlowPhase phase,
@@ -41,7 +42,8 @@ public record PullRequestSnapshot(
             boolean uninvited,
             boolean awaitsUpdate,
             boolean draft,
-            DraftMark mark) {
+            DraftMark mark,
+            boolean followUp) {
         boolean isAppliedInFull() {
             return phase == FlowPhase.APPLIED && !partial;
         }

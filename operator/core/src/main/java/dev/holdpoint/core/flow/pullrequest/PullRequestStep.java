@@ -27,6 +27,8 @@ public sealed interface PullRequestStep {
         REQUEST_REVIEWS,
         /** Reply to each "Request changes" that came after the apply pod was released. */
         ANSWER_LATE_REVIEWS,
+        /** Say that the edits which a follow-up did not apply stay on the base branch, and how to revert them. */
+        OFFER_REVERT,
         ANSWER_COMMANDS,
         /** Copy people's remarks into the status. */
         READ_FEEDBACK,

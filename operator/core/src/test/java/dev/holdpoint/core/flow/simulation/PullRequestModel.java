@@ -46,7 +46,8 @@ final class PullRequestModel {
                         false,
                         change.awaitsUpdate,
                         false,
-                        DraftMark.NOBODY),
+                        DraftMark.NOBODY,
+                        false),
                 change.source == 0
                         ? new PullRequestKind.Proposed(false, false)
                         : new PullRequestKind.Source(false, PullRequestKind.Parent.NONE),
