@@ -84,6 +84,7 @@ final class ArchitectureRules {
             "install",
             "init",
             "recover",
+            "emergency",
             "admin");
 
     /** Shared work of the CLI, which declares no command. */
