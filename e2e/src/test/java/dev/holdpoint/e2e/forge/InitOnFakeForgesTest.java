@@ -302,7 +302,7 @@ class InitOnFakeForgesTest {
                 backend.formatted("prod"));
         try (GitLabRepository gitlab = gitLabWith(files)) {
             assertThat(init(gitlab, "--approver", "ada", "--observe").output())
-                    .contains("1 no file without --env: mail", "variable TIER", "web: s3 prod/web");
+                    .contains("1 no file without --env: mail", "--env TIER=VALUE", "web: s3 prod/web");
             pc.push(
                     gitlab.gitUrl(),
                     gitlab.token("ada"),

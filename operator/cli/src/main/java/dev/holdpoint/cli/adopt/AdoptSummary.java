@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public final class AdoptSummary {
     private static final int WIDTH = 116;
     private static final int LIST_WIDTH = 70;
-    private static final int MAX_GROUPS_OF_KIND = 5;
+    private static final int MAX_GROUPS_OF_KIND = 7;
     private static final int MAX_RULES = 5;
     private static final int MAX_NOTES = 6;
     private static final int MAX_NAMES = 4;
@@ -62,9 +62,9 @@ public final class AdoptSummary {
     private void stacks() {
         List<String> items = new ArrayList<>();
         for (Readiness status : Readiness.values()) {
-            addNames(items, status.word(), stack -> stack.status() == status);
+            addNames(items, status.word(), stack -> stack.status() == status && !awaitsOption(stack));
         }
-        addNames(items, "no file without --env", stack -> !stack.complete() && stack.status() != Readiness.UNSUPPORTED);
+        addNames(items, "no file without --env", AdoptSummary::awaitsOption);
         AdoptText.stages(report, MAX_NAMES).ifPresent(items::add);
         if (!report.skipped().isEmpty()) {
             items.add("Folders without a stack, such as modules: "
@@ -73,6 +73,10 @@ public final class AdoptSummary {
                             .toList()) + ".");
         }
         section("Stacks:", items, Integer.MAX_VALUE);
+    }
+
+    private static boolean awaitsOption(AdoptedStack stack) {
+        return !stack.complete() && stack.status() != Readiness.UNSUPPORTED;
     }
 
     private void addNames(List<String> items, String title, Predicate<AdoptedStack> which) {
@@ -87,7 +91,8 @@ public final class AdoptSummary {
         Map<String, Group> groups = new LinkedHashMap<>();
         for (AdoptedStack stack : report.stacks()) {
             stack.needs().stream()
-                    .filter(need -> need.kind() == kind && stack.status() != Readiness.UNSUPPORTED)
+                    .filter(need -> need.kind() == kind
+                            && (stack.getsFile() || (awaitsOption(stack) && kind == NeedKind.VARIABLE)))
                     .forEach(need -> {
                         boolean fits = groups.containsKey(need.advice()) || groups.size() < MAX_GROUPS_OF_KIND;
                         groups.computeIfAbsent(
@@ -116,7 +121,7 @@ public final class AdoptSummary {
 
     private static String stacks(Group group) {
         String names = String.join(", ", group.stacks());
-        return group.stacks().size() == 1 || names.length() <= LIST_WIDTH / 2
+        return group.stacks().size() < MAX_NAMES || names.length() <= LIST_WIDTH / 2
                 ? names
                 : group.stacks().size() + " stacks";
     }

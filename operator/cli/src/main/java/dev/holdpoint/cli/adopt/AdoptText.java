@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -181,13 +182,17 @@ public final class AdoptText {
         section("Notes:", Stream.concat(notes(report).stream(), stages(report, MAX_FOLDERS).stream()));
     }
 
-    /** Each note once, with its stacks unless it is about all. */
+    /** Each note once, with its stacks unless it is about all that are supported. */
     static List<String> notes(AdoptReport report) {
+        Set<String> supported = report.stacks().stream()
+                .filter(stack -> stack.status() != Readiness.UNSUPPORTED)
+                .map(AdoptedStack::name)
+                .collect(Collectors.toSet());
         return Stream.concat(
                         report.notes().stream(),
                         byText(report, stack -> stack.notes().stream()).entrySet().stream()
-                                .map(note -> (note.getValue().size()
-                                                        == report.stacks().size()
+                                .map(note -> ((!supported.isEmpty()
+                                                        && note.getValue().containsAll(supported))
                                                 ? ""
                                                 : some(note.getValue(), 1) + ": ")
                                         + note.getKey()))

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.scan.eval.UnitValue;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -20,14 +21,20 @@ final class DataFiles {
 
     private DataFiles() {}
 
-    /** Unknown if the text is invalid, which the unit's first plan reports. */
-    static UnitValue decode(String function, String text) {
+    /** The reason for a failure has no part of the text. */
+    static Parsed<UnitValue> decode(String function, String text) {
         try {
-            return function.equals("jsondecode")
-                    ? json(Mappers.JSON.readTree(text))
-                    : new DataFiles().yaml(YamlValue.parse("", text), 0);
-        } catch (JsonProcessingException | UserError e) {
-            return UnitValue.Special.UNKNOWN;
+            return new Parsed.Ok<>(
+                    function.equals("jsondecode")
+                            ? json(Mappers.JSON.readTree(text))
+                            : new DataFiles().yaml(YamlValue.parse("", text), 0));
+        } catch (JsonProcessingException e) {
+            return new Parsed.Bad<>(
+                    e.getLocation() == null
+                            ? "too large"
+                            : "line " + e.getLocation().getLineNr());
+        } catch (UserError e) {
+            return new Parsed.Bad<>("not YAML");
         }
     }
 
@@ -52,6 +59,8 @@ final class DataFiles {
         }
         return switch (value.node()) {
             case null -> UnitValue.Special.NULL;
+            // YamlValue has replaced an emoji there.
+            case ScalarNode scalar when scalar.getValue().contains("\uFFFD") -> UnitValue.Special.UNKNOWN;
             case ScalarNode scalar ->
                 scalar.getTag().equals(Tag.STR)
                                 && !(scalar.isPlain() && scalar.getValue().matches("[yYnN]|0[0-9o]+"))

@@ -76,7 +76,7 @@ final class ObservedBackend {
     }
 
     static void applyTo(StackDraft draft) {
-        if (!draft.reasons.isEmpty() || draft.backendType.isEmpty()) {
+        if (!draft.reasons.isEmpty() || !draft.complete) {
             return;
         }
         draft.dropImport();
@@ -136,11 +136,7 @@ final class ObservedBackend {
                 .distinct()
                 .sorted()
                 .toList();
-        secrets.forEach(name -> draft.need(
-                NeedKind.CREDENTIAL,
-                StateBackend.SECRET_PREFIX + name.toUpperCase(Locale.ROOT),
-                "The backend's " + name
-                        + ". Add one that can only read the state to secrets.planEnv, under this name."));
+        secrets.forEach(this::needSecret);
         // A profile of the providers gets a read-only role in plans.
         Optional.ofNullable(written.get("profile"))
                 .filter(draft.cloudUse.awsProfiles()::contains)
@@ -160,6 +156,27 @@ final class ObservedBackend {
         if (CLOUDS.containsKey(type)
                 && secrets.stream().allMatch(name -> name.matches("encryption_key|sse_customer_key"))) {
             signIn(CLOUDS.get(type));
+        }
+    }
+
+    /** One token reads the states of a whole HCP Terraform organization, so its stacks share a Secret. */
+    private void needSecret(String argument) {
+        String name = StateBackend.SECRET_PREFIX + argument.toUpperCase(Locale.ROOT);
+        if (type.equals("remote") && config.containsKey("organization")) {
+            String secret = StackNames.slug(
+                    config.getOrDefault("hostname", "app.terraform.io") + "-" + config.get("organization"));
+            VariableNeeds.addSecretEnvironment(draft, name, secret);
+            draft.need(
+                    NeedKind.SECRET,
+                    name,
+                    "Create this key in the Secret " + secret
+                            + " of the namespace holdpoint-secrets, with a team token that can only read states.");
+        } else {
+            draft.need(
+                    NeedKind.CREDENTIAL,
+                    name,
+                    "The backend's " + argument
+                            + ". Add one that can only read the state to secrets.planEnv, under this name.");
         }
     }
 

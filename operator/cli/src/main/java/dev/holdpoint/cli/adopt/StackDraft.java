@@ -30,7 +30,7 @@ final class StackDraft {
     final Set<String> notes = new LinkedHashSet<>();
     /** The address of its state in the old backend; empty if it is unknown. */
     Optional<String> stateAddress = Optional.empty();
-    /** The type of its backend, with {@code cloud} for a {@code cloud} block; empty if its files cannot be read yet. */
+    /** The type of its backend, with {@code cloud} for a {@code cloud} block. */
     String backendType = "local";
 
     /** The backend's arguments. A nested one has a dot in its name, and a computed one has {@code $} in its value. */

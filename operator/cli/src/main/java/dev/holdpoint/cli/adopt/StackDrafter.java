@@ -196,7 +196,7 @@ final class StackDrafter {
                 name -> modules.values().containsKey(name)
                         || unit.filter(it -> it.sets(name)).isPresent());
         unit.ifPresent(it -> UnitNeeds.report(draft, it));
-        unit.ifPresent(it -> UnitEnvironment.report(draft, it, modules.root()));
+
         CredentialNeeds.report(draft, modules);
         PortNeeds.report(draft, modules);
         ProgramNeeds.report(draft, modules);
@@ -206,6 +206,7 @@ final class StackDrafter {
                 .ifPresentOrElse(
                         backend -> StateNeeds.ofUnit(draft, backend.type(), backend.settings()),
                         () -> StateNeeds.backend(draft, modules, index));
+        unit.ifPresent(it -> UnitEnvironment.report(draft, it, modules.root()));
         AccountUpstreams.read(draft, modules);
         StateNeeds.remoteStates(draft, modules);
         Stream.concat(own.files().keySet().stream().map(RepoPath::text), copiedFiles(own, spec.path))
@@ -236,7 +237,7 @@ final class StackDrafter {
             ModuleNeeds.unread(
                     draft,
                     sources,
-                    "Not read offline. Run adopt without --offline to scan it and to list its providers and programs.");
+                    "Not read offline. Run this without --offline to scan it and to list its providers and programs.");
             return Optional.empty();
         }
         try {

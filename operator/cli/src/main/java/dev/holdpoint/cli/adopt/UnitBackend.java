@@ -1,9 +1,11 @@
 package dev.holdpoint.cli.adopt;
 
 import dev.holdpoint.api.UnitVariable;
+import dev.holdpoint.cli.adopt.AdoptReport.NeedKind;
 import dev.holdpoint.core.approval.Parsed;
 import dev.holdpoint.core.scan.RemoteStateAddress;
 import dev.holdpoint.core.scan.eval.UnitEvaluator;
+import dev.holdpoint.core.scan.eval.UnitValue;
 import dev.holdpoint.core.scan.hcl.Block;
 import dev.holdpoint.core.scan.hcl.Body;
 import dev.holdpoint.core.scan.terragrunt.TerragruntUnit;
@@ -36,12 +38,43 @@ record UnitBackend(RepositoryIndex index, StackDraft draft, TerragruntUnit unit)
                 .forEach(it -> environment.put(it.name, it.value));
         Optional<Backend> found = with(environment);
         if (observe && found.filter(it -> !it.isKnown()).isPresent()) {
-            unit.environmentNames().stream()
-                    .filter(UnitEnvironment::canBeSet)
-                    .forEach(name -> environment.putIfAbsent(name, "any"));
-            draft.complete = with(environment).filter(Backend::isKnown).isEmpty();
+            awaitEnvironment(environment);
         }
         return found;
+    }
+
+    /** Reports the variables without which the address stays unknown, if others would do. */
+    private void awaitEnvironment(Map<String, String> given) {
+        Map<String, String> all = new HashMap<>(given);
+        unit.environmentNames().stream()
+                .filter(UnitEnvironment::canBeSet)
+                .forEach(name -> all.putIfAbsent(name, "any"));
+        if (with(all).filter(Backend::isKnown).isEmpty()) {
+            return;
+        }
+        draft.complete = false;
+        for (String name : unit.environmentNames()) {
+            Map<String, String> others = new HashMap<>(all);
+            if (!given.containsKey(name)
+                    && others.remove(name) != null
+                    && with(others).filter(Backend::isKnown).isEmpty()) {
+                draft.need(
+                        NeedKind.VARIABLE,
+                        name,
+                        "The state's address depends on it. Run this again with --env " + name + "=VALUE.");
+            }
+        }
+    }
+
+    private UnitValue decode(String function, String text) {
+        return switch (DataFiles.decode(function, text)) {
+            case Parsed.Ok<UnitValue>(var value) -> value;
+            case Parsed.Bad<UnitValue>(var reason) -> {
+                draft.notes.add("The unit's " + function + " gets an invalid text (" + reason
+                        + "), so its values are unknown.");
+                yield UnitValue.Special.UNKNOWN;
+            }
+        };
     }
 
     private Optional<Backend> with(Map<String, String> environment) {
@@ -52,7 +85,7 @@ record UnitBackend(RepositoryIndex index, StackDraft draft, TerragruntUnit unit)
         if (unit.backend().isEmpty() && computed.isEmpty()) {
             return Optional.empty();
         }
-        UnitOutline outline = UnitOutline.read(index::list, draft.spec.path, environment, DataFiles::decode);
+        UnitOutline outline = UnitOutline.read(index::list, draft.spec.path, environment, this::decode);
         if (unit.backend().isPresent()) {
             // The scan's values include those from the defaults that the unit cannot be read without.
             Map<String, String> settings = new HashMap<>(RemoteStateAddress.settings(outline.backendConfig()));

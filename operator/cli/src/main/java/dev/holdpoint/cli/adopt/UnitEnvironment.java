@@ -40,9 +40,7 @@ record UnitEnvironment(RepositoryIndex index, String folder) {
                             : "The unit cannot be read without this environment variable. Run this again with --env "
                                     + name + "=VALUE.");
         }
-        if (!draft.complete) {
-            draft.backendType = "";
-        }
+
         draft.spec.terragrunt = new TerragruntSpec();
         draft.spec.terragrunt.env = values.isEmpty()
                 ? null

@@ -89,7 +89,7 @@ final class VariableNeeds {
     /** The stack's Secret has its name, and a key for each variable. */
     static void addSecret(StackDraft draft, String name) {
         StackSecrets secrets = Objects.requireNonNullElseGet(draft.spec.secrets, StackSecrets::new);
-        secrets.variables = with(secrets.variables, reference(draft, name))
+        secrets.variables = with(secrets.variables, reference(draft.name, name))
                 .collect(Collectors.toMap(it -> it.name, it -> it, (first, again) -> first, TreeMap::new))
                 .values()
                 .stream()
@@ -104,16 +104,20 @@ final class VariableNeeds {
 
     /** The same for an environment variable of plans. */
     static void needSecretEnvironment(StackDraft draft, String name) {
-        draft.spec.secrets = Objects.requireNonNullElseGet(draft.spec.secrets, StackSecrets::new);
-        draft.spec.secrets.planEnv =
-                with(draft.spec.secrets.planEnv, reference(draft, name)).toList();
+        addSecretEnvironment(draft, name, draft.name);
         needKey(draft, name);
     }
 
-    private static SecretValue reference(StackDraft draft, String name) {
+    static void addSecretEnvironment(StackDraft draft, String name, String secret) {
+        draft.spec.secrets = Objects.requireNonNullElseGet(draft.spec.secrets, StackSecrets::new);
+        draft.spec.secrets.planEnv =
+                with(draft.spec.secrets.planEnv, reference(secret, name)).toList();
+    }
+
+    private static SecretValue reference(String secret, String name) {
         SecretValue reference = new SecretValue();
         reference.name = name;
-        reference.secret = draft.name;
+        reference.secret = secret;
         reference.key = name;
         return reference;
     }

@@ -310,12 +310,14 @@ record NewStacks(
                 stacks.stream().map(Adoption.DraftedStack::spec).toList());
     }
 
-    /** The steps that give the stacks what they lack. {@code install} says how to import states. */
+    /** The steps that give the stacks what they lack. {@code install} says how to import states and to create Secrets. */
     List<String> steps(InstallFolder folder) {
         List<String> files = stacks.stream()
                 .map(Adoption.DraftedStack::stack)
                 .filter(stack -> stack.needs().stream()
-                        .anyMatch(need -> !need.isImport() && need.kind() != AdoptReport.NeedKind.NETWORK))
+                        .anyMatch(need -> !need.isImport()
+                                && need.kind() != AdoptReport.NeedKind.NETWORK
+                                && need.kind() != AdoptReport.NeedKind.SECRET))
                 .map(AdoptReport.AdoptedStack::file)
                 .toList();
         List<String> servers = stacks.stream()

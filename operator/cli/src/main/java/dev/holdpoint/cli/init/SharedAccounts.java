@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 final class SharedAccounts {
     private SharedAccounts() {}
 
-    /** One for each such account that a new stack uses. */
+    /** One for all such accounts that new stacks use. */
     static List<String> warnings(List<StackSpec> earlier, List<StackSpec> added) {
         Map<Boolean, Set<String>> byProduction = Stream.concat(earlier.stream(), added.stream())
                 .collect(Collectors.partitioningBy(
@@ -22,9 +22,11 @@ final class SharedAccounts {
                 .flatMap(SharedAccounts::accounts)
                 .distinct()
                 .filter(account -> byProduction.values().stream().allMatch(it -> it.contains(account)))
+                .reduce((all, account) -> all + ", " + account)
                 .map(
-                        account -> "Production shares " + account
+                        accounts -> "Production shares " + accounts
                                 + " with another stage, whose applies need fewer approvals and may reach its data. Guards do not see inside programs, so give production its own.")
+                .stream()
                 .toList();
     }
 

@@ -87,6 +87,9 @@ class ObservedBackendTest {
 
         assertThat(backend(draft).address()).isEqualTo("remote app.terraform.io/acme/web");
         assertThat(needs(draft)).containsExactly("STATE_BACKEND_TOKEN");
+        assertThat(draft.spec().secrets.planEnv)
+                .singleElement()
+                .matches(it -> it.secret.startsWith("app-terraform-io-"));
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.holdpoint.cli.ci;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.cli.adopt.AdoptRun;
 import dev.holdpoint.cli.adopt.RepositoryIndex;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,6 +47,20 @@ final class CiFilesTest {
         assertThat(only(WORKFLOW, filtered + PLAN).remedy().filter())
                 .as("it still runs for pull requests")
                 .startsWith("if: ");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            azure_pipeline.yaml | trigger: [main]
+            digger.yml          | projects: []
+            ci/deploy.yml       | steps: [terraform apply]
+            """)
+    void pipelines_under_other_names_are_found(String file, String text, @TempDir Path checkout) throws IOException {
+        AdoptRun.write(checkout, file, text, "chart/values.yaml", "steps: [a]");
+
+        assertThat(CiFiles.check(RepositoryIndex.of(checkout, Set.of())))
+                .extracting(CiFinding::file)
+                .containsOnly(file);
     }
 
     @Test
