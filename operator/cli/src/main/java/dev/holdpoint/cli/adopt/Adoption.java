@@ -151,6 +151,8 @@ public final class Adoption {
                 ObservedBackend.applyTo(draft);
             }
             adjust.apply(draft.spec, draft.ownState, WriteBackArguments.of(draft));
+            // Two writers would overwrite each other's state.
+            draft.spec.backend = draft.sharesState ? null : draft.spec.backend;
             if (draft.reasons.isEmpty()) {
                 draft.spec.cloud =
                         identities.of(draft.name, draft.spec, draft.cloudUse).orElse(null);

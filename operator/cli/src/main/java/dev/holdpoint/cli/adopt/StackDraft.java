@@ -82,6 +82,9 @@ final class StackDraft {
     /** Present if the repository protects the stack in a way that only a guard can keep. */
     Optional<GuardSpec> guard = Optional.empty();
 
+    /** Whether another stack has the same state. */
+    boolean sharesState;
+
     /** The stage that its names suggest. */
     Stage guessedStage = Stage.Production;
 

@@ -78,9 +78,10 @@ final class StackLinks {
                 .filter(other -> !other.equals(draft))
                 .map(other -> other.name)
                 .toList();
-        if (!others.isEmpty()) {
+        draft.sharesState = !others.isEmpty();
+        if (draft.sharesState) {
             String advice =
-                    "Each would plan to destroy the other's resources. Give each stack its own workspace or address, as your pipeline does, or remove all but one.";
+                    "Each would plan to destroy the other's resources. Give each stack its own workspace or address, as your pipeline does, or remove all but one. Until then, none is written back.";
             draft.need(
                     NeedKind.STATE,
                     "of its own",

@@ -2,8 +2,11 @@ package dev.holdpoint.cli.adopt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.holdpoint.api.BackendSpec;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -78,6 +81,18 @@ final class AdoptStatesTest extends InNewRepository {
 
         assertThat(run.file("mail-dev")).content().contains("s3 one/mail is also that of mail-prod");
         assertThat(run.file("mail-prod")).content().contains("s3 one/mail is also that of mail-dev");
+        assertThat(Adoption.preview(
+                                RepositoryIndex.of(repository, Set.of()),
+                                AdoptRun.options(Optional.empty(), LocalValues.NONE, false),
+                                out,
+                                List.of(),
+                                "",
+                                (spec, state, s3) -> spec.backend = new BackendSpec(),
+                                (stack, spec, use) -> Optional.empty(),
+                                (stack, spec) -> false)
+                        .drafts())
+                .hasSize(2)
+                .allMatch(draft -> draft.spec().backend == null);
     }
 
     @ParameterizedTest
