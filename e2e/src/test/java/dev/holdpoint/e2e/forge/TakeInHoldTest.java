@@ -7,6 +7,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PullRequestState;
+import dev.holdpoint.api.TierName;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.UserSession;
 import dev.holdpoint.cli.approval.PauseCommand;
@@ -66,8 +67,8 @@ class TakeInHoldTest extends OnTriggeredStack {
             }
         });
         cloneAs("ada").commit("shop/main.tf", BASE).push("main");
-        shop.world.stored(applyOutside(BASE));
-        Files.writeString(folder.resolve("outside.tfstate"), applyOutside(EDITED));
+        shop.world.stored(applyOutside("main.tf", BASE));
+        String outside = applyOutside("main.tf", EDITED);
         cloneAs("carl").commit("shop/main.tf", EDITED).push("night");
         named = hosted.open("carl", "night", "Larger web", "Applied at night.");
 
@@ -78,13 +79,19 @@ class TakeInHoldTest extends OnTriggeredStack {
             }
             return object;
         });
-        requestTakeIn("take-in", "https://github.example/shop/infra/pull/" + named + "/files");
+        takeIn(outside, named);
+        assertThat(awaited()).containsExactly(named);
+    }
+
+    private void takeIn(String state, long pull) throws IOException {
+        Files.writeString(folder.resolve("outside.tfstate"), state);
+        requestTakeIn("take-in-" + pull, "https://github.example/shop/infra/pull/" + pull + "/files");
         planAndApprove();
-        assertThat(shop.comment()).contains("Pull request " + named + " has the outside edits");
+        assertThat(shop.comment()).contains("Pull request " + pull + " has the outside edits");
+        assertThat(shop.status().phase).as(shop.status().message).isEqualTo(Phase.Approved);
         shop.roles.name(ShopAtWork.POD);
         assertThat(gate().open(rendered).toString()).contains("the state is stored");
         settle();
-        assertThat(awaited()).containsExactly(named);
     }
 
     @Test
@@ -96,15 +103,7 @@ class TakeInHoldTest extends OnTriggeredStack {
 
         followPullRequest(named);
         planAndApprove();
-        assertThat(shop.status().phase).as(shop.status().message).isEqualTo(Phase.Approved);
-        shop.roles.name(ShopAtWork.POD);
-        ApplyGate gate = gate();
-        assertThat(gate.open(rendered)).isInstanceOf(ApplyGate.Opening.Go.class);
-        long serial = shop.roles.state().current().orElseThrow().serial;
-        gate.finish(new ApplyOutcome.Applied(serial, serial));
-        shop.world.runs.pods.clear();
-        shop.world.runs.sights.clear();
-        settleUntil("the merge", () -> hosted.page(named).state() == PullRequestState.Merged);
+        applyAndMerge(named);
         attestUntil("the end in the ledger", () -> awaited().isEmpty());
     }
 
@@ -138,7 +137,7 @@ class TakeInHoldTest extends OnTriggeredStack {
 
     @Test
     void a_take_in_is_refused_if_its_pull_request_cannot_have_the_edits() throws IOException {
-        Files.writeString(folder.resolve("outside.tfstate"), applyOutside(BASE.replace("small", "huge")));
+        Files.writeString(folder.resolve("outside.tfstate"), applyOutside("main.tf", BASE.replace("small", "huge")));
         cloneAs("dora").commit("other/README", "Typo\n").push("docs");
         long docs = hosted.open("dora", "docs", "Fix a typo", "");
         hosted.merge("ada", docs);
@@ -177,6 +176,82 @@ class TakeInHoldTest extends OnTriggeredStack {
         follow(shop.world.changes().find("agents", name).orElseThrow());
     }
 
+    @Test
+    void a_named_pull_request_that_lacks_a_second_emergency_is_tier_high() throws IOException {
+        long second = secondEmergency(false);
+
+        followPullRequest(named);
+        plan();
+        sync();
+
+        assertThat(shop.status().tier).isEqualTo(TierName.High);
+        assertThat(shop.comment())
+                .contains(
+                        "Undoes changes made outside Holdpoint",
+                        "take-in-" + second,
+                        "`terraform_data.standby` (delete)",
+                        "put the edits of all of them into")
+                .doesNotContain("-expect");
+    }
+
+    @Test
+    void a_pull_request_with_the_edits_of_both_emergencies_ends_both_waits() throws IOException {
+        long second = secondEmergency(true);
+
+        followPullRequest(second);
+        planAndApprove();
+        assertThat(shop.status().findings).extracting(it -> it.rule).doesNotContain("emergency-undone");
+        applyAndMerge(second);
+
+        attestUntil("the end of both waits", () -> awaited().isEmpty());
+    }
+
+    @Test
+    void after_a_resume_a_plan_that_undoes_the_emergency_is_tier_high() throws IOException {
+        resume(Shop.STACK);
+        assertThat(awaited()).isEmpty();
+
+        followPullRequest(open("dora"));
+        plan();
+        sync();
+
+        assertThat(shop.status().tier).isEqualTo(TierName.High);
+        assertThat(shop.comment()).contains("(pull request " + named + "): `terraform_data.web` (update)");
+    }
+
+    /** Adds a resource on top of the first emergency, and returns the pull request that its take-in names. */
+    private long secondEmergency(boolean withFirstEdit) throws IOException {
+        String standby = BASE.replace("web", "standby");
+        Files.write(
+                folder.resolve("laptop/terraform.tfstate"),
+                shop.world
+                        .ports()
+                        .stateStore()
+                        .bytes(shop.roles.state().current().orElseThrow()));
+        String outside = applyOutside("standby.tf", standby);
+        var clone = cloneAs("dora").commit("shop/standby.tf", standby);
+        if (withFirstEdit) {
+            clone.commit("shop/main.tf", EDITED);
+        }
+        clone.push("second-night");
+        long pull = hosted.open("dora", "second-night", "A standby", "Applied at night.");
+        takeIn(outside, pull);
+        assertThat(awaited()).containsExactly(named, pull);
+        return pull;
+    }
+
+    private void applyAndMerge(long pull) {
+        assertThat(shop.status().phase).as(shop.status().message).isEqualTo(Phase.Approved);
+        shop.roles.name(ShopAtWork.POD);
+        ApplyGate gate = gate();
+        assertThat(gate.open(rendered)).isInstanceOf(ApplyGate.Opening.Go.class);
+        long serial = shop.roles.state().current().orElseThrow().serial;
+        gate.finish(new ApplyOutcome.Applied(serial, serial));
+        shop.world.runs.pods.clear();
+        shop.world.runs.sights.clear();
+        settleUntil("the merge", () -> hosted.page(pull).state() == PullRequestState.Merged);
+    }
+
     private void assertHeld() {
         assertThat(shop.status().phase).isEqualTo(Phase.AwaitingApproval);
         assertThat(shop.status().waiting.reason).as(shop.status().message).isEqualTo("TakeIn");
@@ -211,9 +286,13 @@ class TakeInHoldTest extends OnTriggeredStack {
         follow(change.get().orElseThrow());
     }
 
-    private void planAndApprove() {
+    private void plan() {
         shop.roles.plan(
                 given -> ShopEngine.run(folder, RunKind.PLAN, given, given.state(), Optional.empty()), this::render);
+    }
+
+    private void planAndApprove() {
+        plan();
         assertThat(shop.status().phase).as(shop.status().message).isEqualTo(Phase.AwaitingApproval);
         shop.roles.render(this::render);
         awaitHead();
@@ -240,9 +319,9 @@ class TakeInHoldTest extends OnTriggeredStack {
         return new TakeIns(shop.world.context(shop.roles.change()).history()).awaited(Shop.STACK);
     }
 
-    private String applyOutside(String configuration) throws IOException {
+    private String applyOutside(String file, String configuration) throws IOException {
         Path laptop = Files.createDirectories(folder.resolve("laptop"));
-        Files.writeString(laptop.resolve("main.tf"), configuration);
+        Files.writeString(laptop.resolve(file), configuration);
         Tofu.run(laptop, "apply", "-auto-approve", "-input=false");
         return Tofu.run(laptop, "state", "pull");
     }

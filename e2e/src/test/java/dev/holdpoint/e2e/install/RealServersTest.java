@@ -34,17 +34,7 @@ class RealServersTest extends OnSharedInstallation {
 
     @Test
     void a_guarded_database_is_replaced_after_a_lift_with_a_tested_dump_and_restored() throws IOException {
-        new LocalRegistry(cache, progress).with(CondaProvider.POSTGRESQL);
-        PostgresServer server = new PostgresServer(
-                new PostgresPackage(cache, progress),
-                installation.folder().resolve("postgres"),
-                site.cluster().nodeAddress(),
-                NodePorts.POSTGRES);
-        server.start(site.guests());
-        copyModule("postgresql", server.address());
-        admin.applyText(server.secrets(stack));
-        addStack(Map.of("PGUSER", "user", "PGPASSWORD", "password"));
-        edit(file, "draft", folder);
+        PostgresServer server = postgresStack();
         apply(propose("Create the database"), "1 to add");
         server.psql(
                         PostgresServer.ADMIN,
@@ -93,6 +83,53 @@ class RealServersTest extends OnSharedInstallation {
                 .contains("\"invoices\" does not exist");
         assertThat(restore(server, dump, folder)).isEqualTo(content);
         verifyLedger();
+    }
+
+    @Test
+    void an_agent_is_told_that_its_plan_undoes_a_hand_fix_and_keeps_it() throws IOException {
+        PostgresServer server = postgresStack();
+        String role = "resource \"postgresql_role\" \"%1$s\" {\n  name  = \"" + folder + "_%1$s\"\n  login = true\n}\n";
+        write(folder + "/prod/shop.tf", role.formatted("shop"));
+        apply(open("Create the database"), "2 to add");
+        server.psql(PostgresServer.ADMIN, folder, "alter role " + folder + "_shop connection limit 20")
+                .run();
+
+        branch(folder + "-finance");
+        write(folder + "/prod/finance.tf", role.formatted("finance"));
+        ada.type("git add -A");
+        String proposed = ada.type(AS_AGENT + " --title 'Add a role'");
+        String undone =
+                "`connection_limit` was changed from `-1` to `20` outside Holdpoint, and this plan sets it back to `-1`.";
+        assertThat(proposed).contains("postgresql_role.shop: " + undone, "give `connection_limit` its current value");
+        String pull = pullRequest(proposed);
+        assertThat(awaitComment(pull, "Waiting for approval", undone)).contains("tier normal");
+
+        edit(folder + "/prod/shop.tf", "login = true", "login = true\n\n  connection_limit = 20");
+        assertThat(ada.type(AS_AGENT + " --title 'Add a role'")).doesNotContain("hand-fix-undone");
+        apply(pull, "1 to add, 0 to change");
+        assertThat(server.psql(
+                                PostgresServer.ADMIN,
+                                folder,
+                                "select rolconnlimit from pg_roles where rolname = '" + folder + "_shop'")
+                        .run())
+                .isEqualTo("20\n");
+        verifyLedger();
+    }
+
+    /** Starts the server, and adds a stack whose database is in Ada's uncommitted edits. */
+    private PostgresServer postgresStack() throws IOException {
+        new LocalRegistry(cache, progress).with(CondaProvider.POSTGRESQL);
+        PostgresServer server = new PostgresServer(
+                new PostgresPackage(cache, progress),
+                installation.folder().resolve("postgres"),
+                site.cluster().nodeAddress(),
+                NodePorts.POSTGRES);
+        server.start(site.guests());
+        copyModule("postgresql", server.address());
+        admin.applyText(server.secrets(stack));
+        addStack(Map.of("PGUSER", "user", "PGPASSWORD", "password"));
+        edit(file, "draft", folder);
+        return server;
     }
 
     private static String restore(PostgresServer server, Path dump, String database) {

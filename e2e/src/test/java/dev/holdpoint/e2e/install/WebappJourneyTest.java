@@ -117,7 +117,7 @@ class WebappJourneyTest extends OnWebapp {
         softly.assertThat(review)
                 .as(change.title)
                 .contains(change.shown())
-                .doesNotContain("Changed outside Holdpoint", "guarded-update")
+                .doesNotContain("Changed outside Holdpoint", "hand-fix-undone", "guarded-update")
                 .doesNotContainPattern("\\w\\(sensitive\\)|\\(sensitive\\) -> \\(sensitive\\)|\\./holdpoint");
         if (change == WebappChanges.DATABASE_REMOVAL) {
             softly.assertThat(proposed.exit()).isEqualTo(4);

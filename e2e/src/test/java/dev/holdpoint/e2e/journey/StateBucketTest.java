@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.Command;
 import dev.holdpoint.devtools.cluster.GoTool;
 import dev.holdpoint.devtools.cluster.GoTools;
 import dev.holdpoint.devtools.cluster.Progress;
@@ -106,7 +107,23 @@ class StateBucketTest extends OnSharedInstallation {
         approve(
                 pullRequest(ada.type("holdpoint state restore " + stack + " --from-backend --pull-request " + fix)),
                 "terraform_data.standby");
+        awaitPlan(fix, "No changes", "leaves the emergency change");
+
+        branch(folder + "-cache");
+        write(folder + "/dev/cache.tf", resource("cache", "small"));
+        ada.type("git add -A");
+        Command.Result refused = ada.attempt(AS_AGENT + " --title 'Add a cache'");
+        String emergency = "(pull request " + fix + ")";
+        assertThat(refused.exit()).as(refused.output()).isEqualTo(4);
+        assertThat(refused.output())
+                .contains(emergency, "terraform_data.standby (delete)")
+                .doesNotContain("--expect");
+        String harmless = pullRequest(refused.output());
+        assertThat(awaitComment(harmless, "**Refused**")).contains(emergency).doesNotContain("-expect");
+
         apply(fix, "No changes");
+        apply(harmless, "1 to add, 0 to change, 0 to destroy");
+        TextFile.write(laptop().resolve("cache.tf"), resource("cache", "small"));
     }
 
     private void handBack() throws IOException {

@@ -7,6 +7,9 @@ import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.StackSecrets;
 import dev.holdpoint.api.StackState;
 import dev.holdpoint.api.UpstreamSpec;
+import dev.holdpoint.core.backend.BackendMode;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.BackendRecorded;
 import dev.holdpoint.ports.run.RunApi;
 import dev.holdpoint.ports.run.RunApi.Delivery;
 import dev.holdpoint.ports.run.RunApi.Diagnostic;
@@ -24,6 +27,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -107,6 +111,31 @@ final class UpstreamRoundTest {
         assertThat(shop.world.context(shop.roles.change()).history().intent(Shop.STACK, shop.status().approval.order))
                 .isEmpty();
         assertThat(shop.status().message).contains("the outputs of the stack network changed");
+    }
+
+    @Test
+    void an_outside_write_of_the_upstream_starts_a_round_that_names_it_and_can_be_applied() throws Exception {
+        network(Shop.STACK);
+        applyNetwork("subnet-first");
+        shop.plan();
+        assertThat(shop.review()).doesNotContain("outside-write");
+        shop.roles.render(given -> shop.product(RunKind.RENDER, given));
+
+        shop.world.git.append(new BackendRecorded(
+                NETWORK,
+                "s3://states/network",
+                List.of(),
+                BackendMode.FOREIGN_WRITE,
+                Optional.of(Sha256.of(new byte[1]))));
+        approve();
+        assertThat(shop.status().phase).isEqualTo(Phase.AwaitingApproval);
+        assertThat(shop.status().message).contains("the state of the stack network was written outside Holdpoint");
+
+        shop.world.runs.sights.clear();
+        shop.plan();
+        assertThat(shop.status().round).isEqualTo(2);
+        assertThat(shop.review()).contains("may use outdated outputs of the stack network");
+        assertThat(shop.startApply().get()).isEqualTo(EngineRun.DONE);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.holdpoint.e2e.runner;
 
+import static dev.holdpoint.e2e.runner.WebappLaptop.PASSWORD;
+import static dev.holdpoint.e2e.runner.WebappLaptop.SESSION_KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.holdpoint.api.CapabilitiesSpec;
@@ -13,7 +15,6 @@ import dev.holdpoint.cli.init.SoloSettings;
 import dev.holdpoint.devtools.aws.ProviderPackage;
 import dev.holdpoint.devtools.cluster.Authority;
 import dev.holdpoint.devtools.cluster.Cache;
-import dev.holdpoint.devtools.cluster.Command;
 import dev.holdpoint.devtools.cluster.Progress;
 import dev.holdpoint.devtools.install.ExampleWebapp;
 import dev.holdpoint.e2e.aws.MotoAccount;
@@ -28,7 +29,6 @@ import dev.holdpoint.testing.MemorySecrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -37,7 +37,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -52,8 +51,6 @@ final class WebappDatabaseRemovalTest {
     private static final Path ROOT = Path.of(System.getProperty("holdpoint.root"));
     private static final String ADDRESS = "aws_db_instance.main";
     private static final String MODULE_VERSION = "1.1.0";
-    private static final String PASSWORD = "plum-7c1e-harbour";
-    private static final String SESSION_KEY = "quartz-93ab-meadow";
     private static final Map<String, String> SECRETS = Map.of("db_password", PASSWORD, "session_key", SESSION_KEY);
 
     private final Cache cache = Cache.ofThisMachine();
@@ -84,14 +81,15 @@ final class WebappDatabaseRemovalTest {
                             configure(stack, terraform, registry);
                         },
                         SoloSettings::adjust)) {
-            publishModule(registry);
+            WebappLaptop laptop = new WebappLaptop(webapp, folder.resolve("laptop"), aws, registry);
+            laptop.publishModule(MODULE_VERSION);
             shop.otherEngine = Optional.of(terraform);
             shop.mirror = Optional.of(provider.mirror());
             SECRETS.forEach(shop.world.secrets::put);
             shop.world.operatorModules = Optional.of(modules);
             shop.world.attestorModules = Optional.of(modules);
             Path checkout = pushFirstEightChanges(shop);
-            shop.world.stored(applied(checkout, aws, registry));
+            shop.world.stored(laptop.apply(checkout));
             WebappChanges.DATABASE_REMOVAL.edit(checkout);
             SoloRemoval removal = new SoloRemoval(shop, folder.resolve("home"), ADDRESS);
             String snapshot = aws.rds
@@ -107,7 +105,7 @@ final class WebappDatabaseRemovalTest {
 
             assertThat(review)
                     .contains("tier critical", ADDRESS + " will be destroyed", snapshot, "DB_HOST")
-                    .doesNotContain(PASSWORD, SESSION_KEY);
+                    .doesNotContain(PASSWORD, SESSION_KEY, "hand-fix-undone");
             assertThat(aws.rds.describeDBInstances().dbInstances()).isEmpty();
             assertThat(aws.snapshots("webapp", "manual")).hasSize(1);
         }
@@ -131,15 +129,8 @@ final class WebappDatabaseRemovalTest {
                 .toList();
     }
 
-    private void publishModule(ModuleServer registry) throws IOException {
-        for (Path file : configuration(webapp.moduleVersions().resolve(MODULE_VERSION))) {
-            registry.release("network", MODULE_VERSION, file.getFileName().toString(), Files.readString(file));
-        }
-        registry.publish(ExampleWebapp.MODULE, MODULE_VERSION, registry.source("network", MODULE_VERSION));
-    }
-
     private Path pushFirstEightChanges(RealEngineShop shop) throws IOException {
-        Path checkout = copy(webapp.files(), shop.world.clone.resolve("shop"));
+        Path checkout = WebappLaptop.copy(webapp.files(), shop.world.clone.resolve("shop"));
         for (WebappChanges change : EnumSet.range(WebappChanges.IMAGE_TAG, WebappChanges.SERVER_REMOVAL)) {
             change.edit(checkout);
         }
@@ -148,48 +139,5 @@ final class WebappDatabaseRemovalTest {
         people.push();
         people.signStack(stack -> stack.capabilities.baseline = shop.world.git.atServer("rev-parse", "main"));
         return checkout;
-    }
-
-    /** Applies a copy with Terraform, and returns its state. Without the caller's environment, no real credential reaches it. */
-    private String applied(Path checkout, MotoAccount aws, ModuleServer registry) throws IOException {
-        Path laptop = copy(checkout, folder.resolve("laptop"));
-        Files.writeString(laptop.resolve(".terraformrc"), webapp.cliConfiguration(registry.url("")));
-        Path authority = Files.writeString(folder.resolve("ca.pem"), registry.settings().caBundle);
-        Command.of(
-                        "env",
-                        "-i",
-                        "PATH=" + System.getenv("PATH"),
-                        "HOME=" + laptop,
-                        "SSL_CERT_FILE=" + authority,
-                        "GIT_SSL_CAINFO=" + authority,
-                        "AWS_ENDPOINT_URL=" + aws.endpoint,
-                        "AWS_EC2_METADATA_DISABLED=true",
-                        "AWS_ACCESS_KEY_ID=none",
-                        "AWS_SECRET_ACCESS_KEY=none",
-                        "TF_VAR_region=" + MotoAccount.REGION,
-                        "TF_VAR_db_password=" + PASSWORD,
-                        "TF_VAR_session_key=" + SESSION_KEY,
-                        "sh",
-                        "-c",
-                        "\"$0\" init -no-color && \"$0\" apply -no-color -auto-approve",
-                        webapp.terraform().toString())
-                .in(laptop)
-                .within(Duration.ofMinutes(15))
-                .run();
-        return Files.readString(laptop.resolve("terraform.tfstate"));
-    }
-
-    private static Path copy(Path from, Path to) throws IOException {
-        Files.createDirectories(to);
-        for (Path file : configuration(from)) {
-            Files.copy(file, to.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-        }
-        return to;
-    }
-
-    private static List<Path> configuration(Path module) throws IOException {
-        try (Stream<Path> files = Files.list(module)) {
-            return files.filter(file -> file.toString().endsWith(".tf")).toList();
-        }
     }
 }

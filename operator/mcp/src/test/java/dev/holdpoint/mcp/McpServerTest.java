@@ -11,6 +11,7 @@ import dev.holdpoint.api.DraftsSpec;
 import dev.holdpoint.api.DriftResult;
 import dev.holdpoint.api.DriftStatus;
 import dev.holdpoint.api.FeedbackStatus;
+import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.InventoryResource;
@@ -240,6 +241,26 @@ final class McpServerTest {
         assertThat(stored(second).getSpec().withdrawal.reason).isEqualTo("Not now.");
         assertThat(error("revise_change", Map.of("change", second, "directory", "shop")))
                 .contains("cannot be revised");
+    }
+
+    @Test
+    void an_agent_is_told_first_that_its_plan_undoes_a_hand_fix() throws IOException {
+        install();
+        Files.writeString(folder.resolve("infra/shop/main.tf"), "locals {\n  size = 2\n}\n");
+        String name = call("propose_change", Map.of("title", "A", "reason", "B.", "expect", List.of("update=1")))
+                .at("/status/change")
+                .asText();
+        InfrastructureChange change = stored(name);
+        FindingStatus finding = new FindingStatus();
+        finding.rule = "hand-fix-undone";
+        finding.severity = "ask";
+        finding.saw = "`size` was changed outside Holdpoint.";
+        change.getStatus().findings = List.of(finding);
+        cluster.client().resource(change).updateStatus();
+
+        assertThat(call("get_change", Map.of("change", name)).path("next").asText())
+                .startsWith("The plan undoes changes that were made outside Holdpoint. Tell the user")
+                .contains("People must approve");
     }
 
     @Test

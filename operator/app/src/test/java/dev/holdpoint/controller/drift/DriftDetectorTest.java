@@ -18,6 +18,9 @@ import dev.holdpoint.api.Permission;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.ProviderDownloads;
 import dev.holdpoint.controller.settings.SettingsReporter;
+import dev.holdpoint.core.backend.BackendMode;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.BackendRecorded;
 import dev.holdpoint.ports.forge.Forges;
 import dev.holdpoint.ports.run.RunApi;
 import dev.holdpoint.ports.run.RunApi.Delivery;
@@ -30,10 +33,12 @@ import dev.holdpoint.reconcile.ShopAtWork;
 import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.review.text.DriftText;
 import dev.holdpoint.testing.GitShop;
+import dev.holdpoint.testing.Shop;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -127,6 +132,25 @@ final class DriftDetectorTest {
                         tuple("aws_eip.address[\"(computed)\"]", DriftCause.Other, "replace"));
         assertThat(new DriftText("shop").drifted(status.report, false))
                 .contains("holdpoint propose --reapply --stack shop --expect create=1 --expect replace=1\n");
+    }
+
+    @Test
+    void after_an_outside_write_the_report_names_it_and_offers_no_reapply() {
+        base.recordApply();
+        world.git.append(new BackendRecorded(
+                Shop.STACK,
+                "s3://states/shop",
+                List.of(),
+                BackendMode.FOREIGN_WRITE,
+                Optional.of(Sha256.of(new byte[1]))));
+
+        DriftStatus status = shop.finds("web");
+
+        assertThat(shop.condition().getMessage())
+                .contains("is older than the write to the backend", "not taken in yet");
+        assertThat(new DriftText("shop").drifted(status.report, false))
+                .contains("aws_instance.web", "the write to the backend", "the work of an emergency")
+                .doesNotContain("--reapply");
     }
 
     @Test
