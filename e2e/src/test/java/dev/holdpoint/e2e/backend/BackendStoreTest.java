@@ -6,10 +6,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.aws.backend.S3BackendStore;
+import dev.holdpoint.aws.copies.BucketLogin;
 import dev.holdpoint.core.backend.BackendLock;
 import dev.holdpoint.core.backend.LockKind;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.backend.BackendStore;
+import dev.holdpoint.ports.backend.S3Backend;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +20,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 
 /** The S3 adapter against moto, which checks every condition of a write. */
 class BackendStoreTest {
@@ -31,6 +38,44 @@ class BackendStoreTest {
     static void stop() {
         if (moto != null) {
             moto.close();
+        }
+    }
+
+    @Test
+    void a_role_locks_the_table_of_its_own_account_and_not_the_callers_of_the_same_name() {
+        String role = "arn:aws:iam::333333333333:role/holdpoint-backend";
+        S3Backend backend = moto.backend(
+                "elsewhere", Map.of("dynamodb_table", MotoBackends.TABLE, "endpoints.sts", moto.endpoint.toString()));
+        BucketLogin assumed = BucketLogin.keys("none", "none").assuming(role, Optional.empty(), backend);
+        Map<String, String> keys = assumed.resolve();
+        try (DynamoDbClient theirs = DynamoDbClient.builder()
+                        .endpointOverride(moto.endpoint)
+                        .region(Region.of(backend.region()))
+                        .httpClientBuilder(UrlConnectionHttpClient.builder())
+                        .credentialsProvider(() -> AwsSessionCredentials.create(
+                                keys.get("AccessKeyId"), keys.get("SecretAccessKey"), keys.get("SessionToken")))
+                        .build();
+                BackendStore store = new S3BackendStore(backend, assumed)) {
+            MotoBackends.createTable(theirs);
+
+            assertThat(store.lock(LockKind.TABLE, "{\"ID\":\"holdpoint-shop\"}", Optional.empty()))
+                    .isTrue();
+
+            assertThat(theirs.scan(it -> it.tableName(MotoBackends.TABLE)).items())
+                    .singleElement()
+                    .asString()
+                    .contains("holdpoint-shop");
+            assertThat(new OutsideClient(moto, "elsewhere").locks()).isEmpty();
+        }
+    }
+
+    @Test
+    void the_keys_of_the_bucket_are_listed() {
+        new OutsideClient(moto, "listed/state").write("{}");
+
+        try (S3BackendStore store =
+                new S3BackendStore(moto.backend("any", Map.of()), BucketLogin.keys("none", "none"))) {
+            assertThat(store.keys()).contains("listed/state");
         }
     }
 

@@ -34,6 +34,10 @@ public final class MotoBackends implements AutoCloseable {
     public MotoBackends() throws IOException {
         s3.createBucket(it -> it.bucket(BUCKET));
         s3.putBucketVersioning(it -> it.bucket(BUCKET).versioningConfiguration(on -> on.status("Enabled")));
+        createTable(dynamo);
+    }
+
+    static void createTable(DynamoDbClient dynamo) {
         dynamo.createTable(it -> it.tableName(TABLE)
                 .billingMode("PAY_PER_REQUEST")
                 .keySchema(KeySchemaElement.builder()

@@ -175,7 +175,7 @@ class InitOnFakeForgesTest {
             assertThat(Files.readAllLines(roles).stream().map(line -> line.replaceFirst("#.*", "")))
                     .noneMatch(line -> line.contains("apply"));
 
-            assertThat(roles).content().contains("decrypt-state", ":s3:::states/*");
+            assertThat(roles).content().contains("decrypt-state", "\"states/web.tfstate\"");
             assertThat(AwsApplyRoles.enable(pc.folder, "web")).containsExactly(roles.getParent());
             assertThat(Files.readString(roles)).contains("toset([\"plan\", \"apply\"])", "\n    apply = ");
             assertThat(AwsApplyRoles.enable(pc.folder, "web")).isEmpty();
@@ -207,7 +207,7 @@ class InitOnFakeForgesTest {
                             "web: s3://states/web.tfstate, locked",
                             "role/holdpoint-attestor",
                             "doctor --stack dns",
-                            "\"s3:DeleteObjectVersion\"");
+                            "bucket-policies/states.json");
             assertThat(pc.verify().exit()).isZero();
             assertThat(pc.stack("web").at("/backend/config").findValuesAsText("name"))
                     .contains("key", "dynamodb_table");

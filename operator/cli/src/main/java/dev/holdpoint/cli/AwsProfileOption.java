@@ -25,6 +25,13 @@ public final class AwsProfileOption {
 
     private Instant renewal = Instant.MIN;
 
+    /** This option if it was given, and else the named profile. */
+    public AwsProfileOption orElse(String name) {
+        AwsProfileOption other = new AwsProfileOption();
+        other.profile = name;
+        return profile == null ? other : this;
+    }
+
     /** The option if it was given, after a space, for a printed command. */
     public String flags() {
         return profile == null ? "" : " --aws-profile " + ShellWord.of(profile);

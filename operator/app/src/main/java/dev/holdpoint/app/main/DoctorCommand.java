@@ -1,6 +1,9 @@
 package dev.holdpoint.app.main;
 
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.cli.AwsProfileOption;
 import dev.holdpoint.cli.CliCommand;
+import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Results;
@@ -8,9 +11,11 @@ import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.agent.AgentFindings;
 import dev.holdpoint.cli.doctor.DoctorChecks;
 import dev.holdpoint.cli.doctor.DoctorReport;
+import dev.holdpoint.cli.doctor.LockFindings;
 import dev.holdpoint.cli.doctor.OwnAccess;
 import dev.holdpoint.cli.doctor.StackFindings;
 import dev.holdpoint.cli.settings.SettingsReader;
+import dev.holdpoint.cli.stateimport.BackendObject;
 import dev.holdpoint.cli.workstation.Login;
 import dev.holdpoint.cli.workstation.Workstation;
 import dev.holdpoint.core.approval.Roster;
@@ -53,6 +58,9 @@ final class DoctorCommand extends CliCommand {
             description =
                     "check one stack instead, with a run that tests DNS, the forge, the registry, the plan's cloud sign-in and NetworkPolicies")
     private String stack;
+
+    @Mixin
+    private AwsProfileOption aws = new AwsProfileOption();
 
     @ArgGroup(exclusive = false)
     private Here here;
@@ -103,7 +111,11 @@ final class DoctorCommand extends CliCommand {
             DoctorChecks checks = new DoctorChecks(client, Clock.systemUTC());
             DoctorReport report = here == null
                     ? new DoctorReport(
-                            stack == null ? checks.findings() : StackFindings.of(client, stack, terminal::note),
+                            withLocks(
+                                    client,
+                                    stack == null
+                                            ? checks.findings()
+                                            : StackFindings.of(client, stack, terminal::note)),
                             strict || checks.pinsRelease())
                     : new DoctorReport(workstation(client), true);
             String text = here == null ? report.sections() : report.lines(any -> true);
@@ -116,6 +128,19 @@ final class DoctorCommand extends CliCommand {
             terminal.note(e.getMessage());
             return Exit.STALLED;
         }
+    }
+
+    private List<DoctorChecks.Finding> withLocks(KubernetesClient client, List<DoctorChecks.Finding> others) {
+        List<InfrastructureStack> stacks = ClusterObjects.all(client, InfrastructureStack.class);
+        List<DoctorChecks.Finding> all = new ArrayList<>(others);
+        all.addAll(new LockFindings(new BackendObject(aws, user)::locks)
+                .advice(
+                        stack == null
+                                ? LockFindings.inDoubt(stacks)
+                                : stacks.stream()
+                                        .filter(it -> it.getMetadata().getName().equals(stack))
+                                        .toList()));
+        return all;
     }
 
     private List<DoctorChecks.Finding> workstation(KubernetesClient client) {

@@ -18,6 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Turns a checkout into stack files. Root modules are read one at a time, so memory does not grow with their files. */
@@ -72,7 +73,7 @@ public final class Adoption {
     public interface Adjustment {
         /**
          * @param state the address of the stack's present state
-         * @param s3 the arguments of its backend that write-back needs; empty unless that is S3
+         * @param s3 the arguments of its backend; empty unless that is S3
          */
         void apply(StackSpec spec, Optional<String> state, Map<String, String> s3);
     }
@@ -81,21 +82,27 @@ public final class Adoption {
     public record Preview(AdoptReport report, List<DraftedStack> drafts, Map<String, String> staging) {}
 
     /**
-     * @param text the stack's file
+     * @param file gives the text of the stack's file, with any later edit of {@code spec}
+     * @param s3 the arguments of its backend; empty unless that is S3
      * @param resourceTypes of the modules that were read
      * @param guard the guard that replaces a protection of the repository, if it has one
      */
     public record DraftedStack(
             AdoptedStack stack,
             StackSpec spec,
-            String text,
+            Supplier<String> file,
+            Map<String, String> s3,
             Set<String> resourceTypes,
             Set<String> dataSourceTypes,
             List<LocalValues.Value> localValues,
             Optional<Path> localState,
             Optional<GuardSpec> guard,
             Optional<String> stateAddress,
-            Set<String> remoteStates) {}
+            Set<String> remoteStates) {
+        public String text() {
+            return file.get();
+        }
+    }
 
     /**
      * Like {@link #run}, but writes nothing. Stacks that {@code out} already has keep their names.
@@ -118,7 +125,8 @@ public final class Adoption {
                 .map(draft -> new DraftedStack(
                         reported(draft, draft.name + ".yaml"),
                         draft.spec,
-                        StackFiles.text(draft, heading),
+                        () -> StackFiles.text(draft, heading),
+                        WriteBackArguments.of(draft),
                         draft.resourceTypes,
                         draft.dataSourceTypes,
                         draft.localValues,
@@ -158,6 +166,7 @@ public final class Adoption {
                         identities.of(draft.name, draft.spec, draft.cloudUse).orElse(null);
             }
             CloudNeeds.report(draft);
+            BackendLogin.report(draft);
             files.problem(draft.spec)
                     .ifPresent(problem -> draft.refuse(
                             "adopt-stack-invalid", problem + ". Correct the stack, or split the root module."));

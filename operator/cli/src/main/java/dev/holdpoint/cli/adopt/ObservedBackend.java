@@ -145,7 +145,9 @@ final class ObservedBackend {
                 .filter(name -> name.matches(IDENTITY) && !config.containsKey(name))
                 .sorted()
                 .toList();
-        if (!dropped.isEmpty()) {
+        // BackendLogin has the note on a role whose account is known.
+        if (!dropped.isEmpty()
+                && new BackendLogin(WriteBackArguments.of(draft)).account().isEmpty()) {
             draft.notes.add("The backend's " + String.join(", ", dropped)
                     + " is not used, because that identity can write. Let the plan's identity read the state.");
         }

@@ -15,14 +15,28 @@ import java.util.TreeMap;
 
 /** Makes {@code spec.backend} from the arguments of a repository's S3 backend. */
 public final class WriteBackArguments {
+    /** The consequence of {@link #hasTags}. */
+    public static final String NO_TAGS = "Holdpoint writes the state without the backend's state_tags and lock_tags";
+
     private WriteBackArguments() {}
 
-    /** The address, locking and encryption of a drafted stack; empty for a backend of another type. */
+    /** All arguments of a drafted stack's backend; empty unless that is S3. */
     static Map<String, String> of(StackDraft draft) {
-        Map<String, String> arguments =
-                new TreeMap<>(draft.backendType.equals("s3") ? draft.backendSettings : Map.of());
+        return new TreeMap<>(draft.backendType.equals("s3") ? draft.backendSettings : Map.of());
+    }
+
+    /** Those for the address, locking and encryption. Terragrunt has a second name for the table. */
+    public static Map<String, String> kept(Map<String, String> written) {
+        Map<String, String> arguments = new TreeMap<>(written);
+        Optional.ofNullable(written.get("lock_table"))
+                .ifPresent(table -> arguments.putIfAbsent("dynamodb_table", table));
         arguments.keySet().removeIf(name -> !S3Backend.isArgument(name));
         return arguments;
+    }
+
+    /** Whether the engine tags the state or its lock, which write-back does not. */
+    public static boolean hasTags(Map<String, String> written) {
+        return written.keySet().stream().anyMatch(name -> name.matches("(state|lock)_tags(\\..*)?"));
     }
 
     /** The same for each state of a checkout, by its address. */
@@ -56,7 +70,12 @@ public final class WriteBackArguments {
     }
 
     /** @throws Stalled if an argument is missing, or has no plain value */
-    public static BackendSpec spec(Map<String, String> arguments) {
+    public static BackendSpec spec(Map<String, String> given) {
+        Map<String, String> arguments = new TreeMap<>(given);
+        // The engines ignore the key without this flag, and the attestor uses a signed one.
+        if (!"true".equals(arguments.get("encrypt"))) {
+            arguments.remove("kms_key_id");
+        }
         arguments.forEach((name, value) -> {
             if (value.matches("(?s).*[${}].*") || !value.equals(SecretHints.withoutCredentials(value))) {
                 throw new Stalled("the backend's " + name + " has no plain value");

@@ -12,6 +12,8 @@ import dev.holdpoint.cli.doctor.DoctorReport;
 import dev.holdpoint.cli.doctor.ForgeFindings;
 import dev.holdpoint.cli.doctor.StackFindings;
 import dev.holdpoint.core.approval.Origin;
+import dev.holdpoint.ports.Stalled;
+import dev.holdpoint.ports.backend.S3Backend;
 import dev.holdpoint.ports.forge.ForgeAudit;
 import dev.holdpoint.ports.forge.ForgeProfile;
 import dev.holdpoint.review.derive.StackUpstreams;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -39,6 +42,7 @@ record CutoverChecks(
         boolean strict = new DoctorChecks(cluster.client(), clock).pinsRelease();
         List<Finding> all = new ArrayList<>(ofEach(this::ofStack));
         all.addAll(ofEach(file -> new WriteBackChecks(file, user).findings()));
+        all.addAll(limits());
         all.addAll(forge(strict));
         requiredChecks().ifPresent(all::add);
         if (cluster.repository().getSpec().stateCopies == null) {
@@ -51,6 +55,20 @@ record CutoverChecks(
                     .toList()));
         }
         return new DoctorReport(all, strict);
+    }
+
+    /** The denials are added only after the import, when the pipeline is off, so their sizes are checked now. */
+    private List<Finding> limits() {
+        Map<String, StackSpec> next = StackFile.writingBack(files);
+        Map<String, S3Backend> backends = new TreeMap<>();
+        next.forEach((name, spec) -> backends.put(name, S3Backend.of(spec).orElseThrow()));
+        try {
+            RoleModules.of(files.getFirst().folder(), user.engine()).denials(backends);
+            OuterPolicies.of(cluster, next, user).ofBuckets();
+            return List.of();
+        } catch (Stalled e) {
+            return List.of(Finding.ill(e.getMessage(), "correct that, or cut some stacks over with --no-write-back"));
+        }
     }
 
     private static List<Finding> onlyInCluster(StackFile file) {

@@ -20,7 +20,6 @@ import dev.holdpoint.cli.route.SettingsRoute;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.SigningKeyOption;
 import dev.holdpoint.cli.settings.UserKey;
-import dev.holdpoint.cli.stateimport.BackendObject;
 import dev.holdpoint.cli.stateimport.StateFile;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.ports.Stalled;
@@ -33,6 +32,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -134,6 +134,7 @@ public final class CutoverCommand extends CliCommand {
         if (state != null && state.toString().equals("-")) {
             throw UserError.badInput("--state takes a file, because standard input is for your answers");
         }
+        writeBack.check();
         if (all != names.isEmpty()) {
             throw UserError.badInput("name the stacks, or pass --all instead");
         }
@@ -191,6 +192,7 @@ public final class CutoverCommand extends CliCommand {
     private final class ThisMachine implements Workplace {
         private final ClusterStack stack;
         private final LocalEngine engine;
+        private final TeamLogins logins = new TeamLogins(aws, terminal, backend -> writeBack.login(written(backend)));
 
         ThisMachine(ClusterStack stack, LocalEngine engine) {
             this.stack = stack;
@@ -200,20 +202,30 @@ public final class CutoverCommand extends CliCommand {
         @Override
         public BackendState pull(StateBackend backend) {
             if (state == null) {
-                return engine.pull(backend);
+                return logins.pull(engine, backend);
             }
             terminal.say("Taking " + state + " for the backend's current state. Pull it again before each run.");
             return BackendState.of(StateFile.read(state.toString()));
         }
 
         @Override
-        public BackendObject objects() {
-            return new BackendObject(aws, user);
+        public TeamLogins logins() {
+            return logins;
+        }
+
+        @Override
+        public Map<String, String> written(StateBackend observed) {
+            return writeBack.written(observed, this::checkout);
+        }
+
+        @Override
+        public Optional<String> backendRole() {
+            return writeBack.role();
         }
 
         @Override
         public Optional<BackendSpec> backendSpec(StateBackend observed) {
-            return writeBack.spec(observed, checkout(), terminal);
+            return writeBack.spec(observed, written(observed));
         }
 
         @Override

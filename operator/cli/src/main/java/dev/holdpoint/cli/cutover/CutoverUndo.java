@@ -123,10 +123,7 @@ record CutoverUndo(List<ClusterStack> stacks, History ledger, Workplace user, Us
         }
         terminal.say("");
         terminal.say("Remove these denials, or neither your pipeline nor Holdpoint's plans can use the state:");
-        backends.values().stream()
-                .map(it -> "  In the policy of the bucket " + it.bucket() + ", every Deny of " + it.key()
-                        + " and its .tflock")
-                .forEach(terminal::say);
+        OuterPolicies.of(stacks, user).removal().forEach(line -> terminal.say("  " + line));
         RoleModules modules = RoleModules.of(user.folder(), user.engine());
         modules.howToAllow(backends).forEach(line -> terminal.say("  " + line));
         if (modules.all().isEmpty()) {

@@ -58,6 +58,13 @@ record ModeSwitch(List<MovingStack> stacks, Workplace user, Waivers waivers, Use
                         .orElse("no resources, so nothing will be imported")
                 + "."));
         sayTrust();
+        List<String> grants = OuterPolicies.of(stacks.getFirst().cluster(), StackFile.writingBack(files), user)
+                .grants();
+        if (!grants.isEmpty()) {
+            terminal.say("");
+            grants.forEach(terminal::say);
+            terminal.say("");
+        }
         if (!user.confirms("From now on only Holdpoint may apply " + MovingStack.names(stacks)
                 + ". Is the pipeline that applies " + (stacks.size() == 1 ? "it" : "them") + " turned off?")) {
             terminal.say(MovingStack.subject(stacks, "still observe") + ".");
@@ -119,15 +126,16 @@ record ModeSwitch(List<MovingStack> stacks, Workplace user, Waivers waivers, Use
                 stack,
                 NextVersion.enforcing(stack, state.map(any -> moving.backend().address()), writeBack),
                 user);
-        StackFile file = with.apply(Optional.ofNullable(stack.getSpec().backend));
+        Optional<BackendSpec> signed = Optional.ofNullable(stack.getSpec().backend);
+        StackFile plain = with.apply(signed);
+        StackFile file = plain;
         // A version that somebody has signed already keeps the choice that they made.
-        if (stack.getSpec().backend == null
-                && moving.backend().type().equals("s3")
-                && !file.isWritten()
-                && (file.isEdited() || user.wantsWriteBack())) {
-            file = user.backendSpec(moving.backend())
-                    .map(it -> with.apply(Optional.of(it)))
-                    .orElse(file);
+        if (moving.backend().type().equals("s3")
+                && !plain.isWritten()
+                && (signed.isPresent() || plain.isEdited() || user.wantsWriteBack())) {
+            file = signed.or(() -> user.backendSpec(moving.backend()))
+                    .map(it -> with.apply(Optional.of(new BackendRole(plain, user).addTo(it))))
+                    .orElse(plain);
         }
         if (file.next().getSpec().backend == null) {
             requireImportable(moving, state);

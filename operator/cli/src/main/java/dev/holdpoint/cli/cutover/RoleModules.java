@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.cutover;
 
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.folder.AwsAccounts;
 import dev.holdpoint.cli.folder.AwsModule;
 import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.folder.WriteBackFiles;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,20 +22,32 @@ record RoleModules(List<AwsModule> all, String engine) {
         return new RoleModules(folder.map(AwsModule::all).orElse(List.of()), engine);
     }
 
-    /** Returns whether the first module, which has the attestor's role, was edited. */
-    boolean allowAttestor(String stack, S3Backend backend) {
-        return write(WriteBackFiles.forAttestor(all.getFirst(), Map.of(stack, backend)));
+    AwsAccounts accounts() {
+        return AwsAccounts.of(all);
     }
 
-    /** Denies these states to the roles of every stack. Returns the commands that apply the modules which were edited. */
-    List<String> deny(Map<String, S3Backend> states) {
-        List<String> commands = new ArrayList<>();
-        for (AwsModule module : all) {
-            if (!states.isEmpty() && write(WriteBackFiles.denials(module, module.stacks(), states))) {
-                commands.add(module.applyCommand(engine));
-            }
-        }
-        return commands;
+    /** Gives the attestor access to these states. Returns the modules that were edited. */
+    List<AwsModule> allowAttestor(Map<String, S3Backend> states) {
+        return edit(WriteBackFiles.grants(accounts(), states));
+    }
+
+    /** Also denies them to the roles of every stack. Returns the commands that apply the modules which were edited. */
+    List<String> update(Map<String, S3Backend> states) {
+        Map<Path, String> files = new LinkedHashMap<>(WriteBackFiles.grants(accounts(), states));
+        files.putAll(denials(states));
+        return edit(files).stream().map(it -> it.applyCommand(engine)).toList();
+    }
+
+    /** The files that {@link #update} would write for the denial. */
+    Map<Path, String> denials(Map<String, S3Backend> states) {
+        return states.isEmpty() ? Map.of() : WriteBackFiles.denials(accounts(), AwsModule::stacks, states);
+    }
+
+    private List<AwsModule> edit(Map<Path, String> files) {
+        files.forEach(RoleModules::write);
+        return all.stream()
+                .filter(module -> files.keySet().stream().anyMatch(it -> it.startsWith(module.root())))
+                .toList();
     }
 
     /** What to remove so that runs can read a state again, and the commands that apply that. */
@@ -42,10 +56,8 @@ record RoleModules(List<AwsModule> all, String engine) {
         for (AwsModule module : all) {
             int before = lines.size();
             states.forEach((stack, backend) -> {
-                Path denial = WriteBackFiles.denial(module, stack);
-                if (Files.exists(denial)) {
-                    lines.add("Delete " + denial);
-                }
+                WriteBackFiles.denialsOf(module, backend).forEach(denial -> lines.add("Delete " + denial));
+                // The first release listed the denied states in each stack's file.
                 Path own = module.stackFile(stack);
                 if (Files.exists(own) && SettingsReader.text(own).contains(":s3:::" + backend.path() + "\"")) {
                     lines.add("Remove the line with " + backend.path() + " from " + own
@@ -59,23 +71,12 @@ record RoleModules(List<AwsModule> all, String engine) {
         return lines;
     }
 
-    private static boolean write(Map<Path, String> files) {
-        boolean edited = false;
-        for (Map.Entry<Path, String> entry : files.entrySet()) {
-            Path file = entry.getKey();
-            try {
-                if (!Files.exists(file)
-                        || !SettingsReader.text(file)
-                                .strip()
-                                .equals(entry.getValue().strip())) {
-                    Files.createDirectories(file.getParent());
-                    Files.writeString(file, entry.getValue());
-                    edited = true;
-                }
-            } catch (IOException e) {
-                throw UserError.badInput("cannot write " + file + ": " + e.getMessage());
-            }
+    static void write(Path file, String text) {
+        try {
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, text);
+        } catch (IOException e) {
+            throw UserError.badInput("cannot write " + file + ": " + e.getMessage());
         }
-        return edited;
     }
 }

@@ -11,9 +11,11 @@ import dev.holdpoint.settings.proposal.SettingsSet;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -85,6 +87,13 @@ record StackFile(
                 DocumentEditor.signAll(unsigned, own);
             }
         }
+    }
+
+    /** The next versions that have {@code spec.backend}, by name. */
+    static Map<String, StackSpec> writingBack(List<StackFile> files) {
+        return files.stream()
+                .filter(it -> it.next.getSpec().backend != null)
+                .collect(Collectors.toMap(StackFile::name, it -> it.next.getSpec()));
     }
 
     boolean isEdited() {

@@ -71,7 +71,7 @@ record StateMove(List<MovingStack> stacks, Workplace user, UserTerminal terminal
                             + " If the resources were destroyed, remove existingState from the stack with `holdpoint settings edit`.");
         }
         return pulled.importable()
-                .map(it -> user.objects().inPlaceOf(it, cluster.stack().getSpec()))
+                .map(it -> user.logins().objects().inPlaceOf(it, cluster.stack().getSpec()))
                 .flatMap(imports::advance);
     }
 

@@ -5,17 +5,23 @@ import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.route.SettingsRoute;
 import dev.holdpoint.cli.settings.DocumentEditor;
 import dev.holdpoint.cli.settings.UserKey;
-import dev.holdpoint.cli.stateimport.BackendObject;
 import dev.holdpoint.ports.state.StateBackend;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
 /** The machine of the user who runs a cutover, and their answers. */
 interface Workplace {
     BackendState pull(StateBackend backend);
 
-    /** Reads S3 with the user's AWS credentials. */
-    BackendObject objects();
+    /** Reads S3 as the team's engines do. */
+    TeamLogins logins();
+
+    /** All arguments of an S3 backend in the user's clone. */
+    Map<String, String> written(StateBackend observed);
+
+    /** The value of {@code --backend-role}. */
+    Optional<String> backendRole();
 
     /** The {@code spec.backend} for a state in S3; empty if the user has turned write-back off. */
     Optional<BackendSpec> backendSpec(StateBackend observed);

@@ -1,9 +1,11 @@
 package dev.holdpoint.cli.cutover;
 
+import dev.holdpoint.api.AwsProfile;
 import dev.holdpoint.api.BackendSpec;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
+import dev.holdpoint.cli.adopt.BackendLogin;
 import dev.holdpoint.cli.adopt.WriteBackArguments;
 import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.backend.S3Backend;
@@ -12,11 +14,14 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
 /** The options of {@code cutover} about write-back, and the user's answer if they gave none. */
 final class WriteBackOptions {
+    static final String NO_ROLE = "none";
+
     @Option(
             names = "--write-back",
             negatable = true,
@@ -27,20 +32,49 @@ final class WriteBackOptions {
     @Option(
             names = "--backend-config",
             paramLabel = "NAME=VALUE",
-            description = "for write-back, an argument that your pipeline passes to init, such as dynamodb_table=locks")
+            description =
+                    "for write-back, an argument that your pipeline passes to init, such as dynamodb_table=locks or role_arn=ARN")
     private Map<String, String> given = new TreeMap<>();
+
+    @Option(
+            names = "--backend-role",
+            paramLabel = "ARN",
+            description =
+                    "for write-back, a role of your own that the attestor assumes, or none (default: holdpoint-backend of the state's account, if one is needed)")
+    private String role;
 
     private Map<String, Map<String, String>> inRepository;
 
+    void check() {
+        if (role != null && !role.equals(NO_ROLE) && !role.matches(AwsProfile.ROLE)) {
+            throw UserError.badInput(
+                    "--backend-role takes an ARN such as arn:aws:iam::123456789012:role/states, or none");
+        }
+    }
+
+    Optional<String> role() {
+        return Optional.ofNullable(role);
+    }
+
+    /** All arguments of the backend block in the checkout. */
+    Map<String, String> written(StateBackend observed, Supplier<Path> checkout) {
+        if (inRepository == null) {
+            inRepository = WriteBackArguments.in(checkout.get());
+        }
+        return inRepository.getOrDefault(observed.address(), Map.of());
+    }
+
+    /** A login in {@code --backend-config} replaces that of the block. */
+    BackendLogin login(Map<String, String> written) {
+        return new BackendLogin(given.keySet().stream().anyMatch(BackendLogin::isArgument) ? given : written);
+    }
+
     /** An observing stack has only the address, so the lock and the encryption come from the user's checkout. */
-    Optional<BackendSpec> spec(StateBackend observed, Path checkout, UserTerminal terminal) {
+    Optional<BackendSpec> spec(StateBackend observed, Map<String, String> written) {
         if (Boolean.FALSE.equals(wanted)) {
             return Optional.empty();
         }
-        if (inRepository == null) {
-            inRepository = WriteBackArguments.in(checkout);
-        }
-        Map<String, String> arguments = new TreeMap<>(inRepository.getOrDefault(observed.address(), Map.of()));
+        Map<String, String> arguments = WriteBackArguments.kept(written);
         observed.config()
                 .forEach((name, value) ->
                         arguments.compute(name, (any, old) -> S3Backend.isArgument(name) ? value : null));
@@ -49,7 +83,9 @@ final class WriteBackOptions {
                 throw UserError.badInputLine("--backend-config cannot set " + name
                         + ", because the address is that of the stack's `observe`");
             }
-            arguments.put(name, value);
+            if (!BackendLogin.isArgument(name)) {
+                arguments.put(name, value);
+            }
         });
         try {
             return Optional.of(WriteBackArguments.spec(arguments));
@@ -76,6 +112,7 @@ final class WriteBackOptions {
     /** The options and the answer, each after a space, for a printed command. */
     String flags() {
         return (wanted == null ? "" : wanted ? " --write-back" : " --no-write-back")
+                + (role == null ? "" : " --backend-role " + ShellWord.of(role))
                 + given.entrySet().stream()
                         .map(it -> " --backend-config " + ShellWord.of(it.getKey() + "=" + it.getValue()))
                         .collect(Collectors.joining());

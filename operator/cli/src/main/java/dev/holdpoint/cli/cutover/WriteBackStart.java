@@ -4,8 +4,10 @@ import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
+import dev.holdpoint.cli.doctor.DoctorChecks.Finding;
+import dev.holdpoint.cli.doctor.DoctorReport;
+import dev.holdpoint.cli.doctor.LockFindings;
 import dev.holdpoint.cli.doctor.StackFindings;
-import dev.holdpoint.cli.folder.BucketPolicy;
 import dev.holdpoint.core.backend.BackendStatus.Reason;
 import dev.holdpoint.ports.backend.S3Backend;
 import dev.holdpoint.ports.run.StackCheck;
@@ -37,9 +39,9 @@ record WriteBackStart(List<MovingStack> stacks, Workplace user, UserTerminal ter
         }
     }
 
-    /** Adds the states to the denial of every stack's roles. Returns the commands that an administrator must then run. */
+    /** Adds the states to the denial of every stack's roles, and to the attestor's access if their settings have changed. Returns the commands that an administrator must then run. */
     List<String> denyToRuns() {
-        return modules().deny(backends(stacks));
+        return modules().update(backends(stacks));
     }
 
     /** For a team with roles of its own, which {@link #denyToRuns} cannot edit. */
@@ -58,7 +60,7 @@ record WriteBackStart(List<MovingStack> stacks, Workplace user, UserTerminal ter
         if (!commands.isEmpty()) {
             return next.say(
                     Exit.HUMANS,
-                    "deny the states to plans, as an administrator of the AWS account, and continue",
+                    "deny the states to plans, as an administrator of each AWS account, and continue",
                     Stream.concat(commands.stream(), Stream.of(user.again())).toArray(String[]::new));
         }
         List<BackendCondition> held = new ArrayList<>();
@@ -70,7 +72,7 @@ record WriteBackStart(List<MovingStack> stacks, Workplace user, UserTerminal ter
             }
         }
         if (held.isEmpty()) {
-            return Exit.DONE;
+            return checkLocks();
         }
         held.forEach(it -> terminal.say(it.message()));
         if (held.stream().anyMatch(it -> it.is(Reason.PLAN_ACCESS))) {
@@ -85,6 +87,27 @@ record WriteBackStart(List<MovingStack> stacks, Workplace user, UserTerminal ter
                 held.stream().anyMatch(it -> it.is(Reason.FOREIGN_WRITE)) ? Exit.REFUSED : Exit.STALLED,
                 "do what the lines above say, then run",
                 user.again());
+    }
+
+    /** Reads each lock as the team's engines would, because only that shows whether the attestor has locked their table. */
+    private int checkLocks() {
+        List<Finding> findings = new ArrayList<>();
+        LockFindings locks = new LockFindings(user.logins().objects()::locks);
+        for (MovingStack stack : stacks) {
+            locks.of(stack.cluster().stack())
+                    .map(it -> it.remedy().isEmpty() && user.logins().differs(stack.backend())
+                            ? Finding.warning(
+                                    it.what() + ", but the backend block names another login",
+                                    "check that a plain `" + user.engine() + " plan` stops at the lock")
+                            : it)
+                    .filter(it -> it.remedy().isPresent())
+                    .ifPresent(it -> findings.add(it.about(stack.name())));
+        }
+        DoctorReport report = new DoctorReport(findings, true);
+        terminal.print(report.lines(any -> true));
+        return report.passes()
+                ? Exit.DONE
+                : new NextStep(terminal).say(Exit.STALLED, "correct what is marked !!, then run", user.again());
     }
 
     private void awaitClaim(ClusterStack stack, BackendCondition condition) {
@@ -113,7 +136,9 @@ record WriteBackStart(List<MovingStack> stacks, Workplace user, UserTerminal ter
             terminal.say(new BackendCondition(stack.cluster()).message());
         }
         terminal.say("");
-        BucketPolicy.advice(backends(stacks).values(), modules().all()).forEach(terminal::say);
+        OuterPolicies.of(stacks.stream().map(MovingStack::cluster).toList(), user)
+                .denials()
+                .forEach(terminal::say);
         terminal.say("Also revoke the pipeline's credentials that can change the infrastructure.");
         terminal.say("");
     }

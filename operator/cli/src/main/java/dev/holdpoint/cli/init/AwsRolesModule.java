@@ -3,6 +3,7 @@ package dev.holdpoint.cli.init;
 import dev.holdpoint.api.EngineName;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.folder.AwsAccounts;
 import dev.holdpoint.cli.folder.AwsApplyRoles;
 import dev.holdpoint.cli.folder.AwsModule;
 import dev.holdpoint.cli.folder.InstallFolder;
@@ -17,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -60,19 +62,12 @@ final class AwsRolesModule {
      * @param applies false if the stack needs no new apply role in this account, now or after a cutover
      */
     Pair add(String stack, StackSpec spec, String account, String region, boolean applies) {
-        Path module = modules.computeIfAbsent(account, any -> module(account, region));
-        String name = "holdpoint-"
-                + (stack.length() <= MAX_STACK
-                        ? stack
-                        : stack.substring(0, MAX_STACK - 9) + "-"
-                                + Sha256.of(stack.getBytes(StandardCharsets.UTF_8))
-                                        .hex()
-                                        .substring(0, 8));
+        Path module = addAccount(account, region, spec);
+        String name = roleName(stack);
         String text = AwsModule.template("stack.tf").replace("@STACK@", stack).replace("@ROLE@", name);
         addIfAbsent(
                 module.resolve("stack-" + stack + ".tf"),
                 !applies ? AwsApplyRoles.never(text) : observe ? AwsApplyRoles.without(text) : text);
-        addStep(module, Optional.of(account), spec.engine.name);
         String arn = "arn:" + AwsModule.partition(region) + ":iam::" + account + ":role/" + name;
         Pair roles = new Pair(arn + "-plan", arn + "-apply");
         arns.addAll(applies ? List.of(roles.plan(), roles.apply()) : List.of(roles.plan()));
@@ -99,17 +94,43 @@ final class AwsRolesModule {
         }
     }
 
-    /** Adds the policies about states to the stack's new files, once the states of all stacks are known. */
-    void restrict(PlanRoleLimits limits) {
-        for (Path module : modules.values()) {
-            files.computeIfPresent(
-                    module.resolve("stack-" + limits.draft().stack().name() + ".tf"), (file, text) -> {
-                        limits.warning().ifPresent(notes::add);
-                        return text
-                                + limits.decryption(AwsModule.template("state.tf"))
-                                + limits.fill(AwsModule.template("limits.tf"));
-                    });
-        }
+    /** Adds the policies about states to the stack's new files, once the states of all stacks are known. False if it has none. */
+    boolean restrict(String stack, PlanRoleLimits limits) {
+        List<Path> own = modules.values().stream()
+                .map(it -> it.resolve("stack-" + stack + ".tf"))
+                .filter(files::containsKey)
+                .toList();
+        own.forEach(file -> files.put(file, limits.addTo(files.get(file), roleName(stack))));
+        return !own.isEmpty();
+    }
+
+    /** Adds a role with which a stack's plans can read only these states, and returns its ARN. */
+    String addReader(String stack, StackSpec spec, String account, String region, Collection<String> states) {
+        String name = roleName(stack) + "-state";
+        addIfAbsent(
+                addAccount(account, region, spec).resolve("stack-" + stack + "_state.tf"),
+                PlanRoleLimits.reader(stack, name, states));
+        String arn = "arn:" + AwsModule.partition(region) + ":iam::" + account + ":role/" + name;
+        arns.add(arn);
+        return arn;
+    }
+
+    /** Returns the account's module, which is created if the folder has none. */
+    Path addAccount(String account, String region, StackSpec spec) {
+        Path module = modules.computeIfAbsent(account, any -> module(account, region));
+        addStep(module, Optional.of(account), spec.engine.name);
+        return module;
+    }
+
+    /** Without the phase. */
+    private static String roleName(String stack) {
+        return "holdpoint-"
+                + (stack.length() <= MAX_STACK
+                        ? stack
+                        : stack.substring(0, MAX_STACK - 9) + "-"
+                                + Sha256.of(stack.getBytes(StandardCharsets.UTF_8))
+                                        .hex()
+                                        .substring(0, 8));
     }
 
     private void addStep(Path module, Optional<String> account, EngineName engine) {
@@ -158,25 +179,41 @@ final class AwsRolesModule {
         return all;
     }
 
-    /** Lets the attestor write these states, and denies them to all roles. New roles are also denied the earlier states. */
-    void addWriteBack(Map<String, S3Backend> states) {
-        SortedMap<Path, Optional<String>> all = allModules();
-        all.forEach((root, account) -> {
-            AwsModule module = new AwsModule(root);
-            if (states.isEmpty() && !(modules.containsValue(root) && WriteBackFiles.hasDenials(module))) {
-                return;
+    AwsAccounts accounts() {
+        return new AwsAccounts(allModules());
+    }
+
+    /**
+     * Lets the attestor write these states, and denies them to all roles. New roles and accounts get the earlier denials too.
+     *
+     * @param earlier the states of earlier stacks, for a folder that has no module to take them from
+     */
+    void addWriteBack(Map<String, S3Backend> states, List<S3Backend> earlier) {
+        if (states.isEmpty() && modules.isEmpty()) {
+            return;
+        }
+        Map<String, S3Backend> denied = new TreeMap<>(states);
+        if (AwsModule.all(folder).isEmpty()) {
+            earlier.forEach(it -> denied.put("_" + it.path().replaceAll("[^-\\w.]", "_"), it));
+        }
+        AwsAccounts accounts = accounts();
+        Map<Path, String> added = new LinkedHashMap<>(WriteBackFiles.denials(accounts, this::stacksIn, denied));
+        added.putAll(WriteBackFiles.grants(accounts, states));
+        files.putAll(added);
+        accounts.modules().forEach((root, account) -> {
+            if (added.keySet().stream().anyMatch(file -> file.startsWith(root))) {
+                addStep(root, account, EngineName.Terraform);
             }
-            Set<String> roles = new TreeSet<>(module.stacks());
-            files.keySet().stream()
-                    .filter(file -> root.equals(file.getParent()))
-                    .flatMap(file -> AwsModule.stackOf(file.getFileName().toString()))
-                    .forEach(roles::add);
-            WriteBackFiles.denials(module, roles, states).forEach(this::addIfAbsent);
-            if (!states.isEmpty() && root.equals(all.firstKey())) {
-                WriteBackFiles.forAttestor(module, states).forEach(this::addIfAbsent);
-            }
-            addStep(root, account, EngineName.Terraform);
         });
+    }
+
+    private Set<String> stacksIn(AwsModule module) {
+        Set<String> stacks = new TreeSet<>(module.stacks());
+        files.keySet().stream()
+                .filter(file -> module.root().equals(file.getParent()))
+                .flatMap(file -> AwsModule.stackOf(file.getFileName().toString()))
+                .forEach(stacks::add);
+        return stacks;
     }
 
     private Path module(String account, String region) {

@@ -46,6 +46,7 @@ final class CloudIdentities {
     private final List<StackSpec> earlier;
     private final AwsRolesModule roles;
     private final AssumedRoles assumed;
+    private final StateAccess states;
     private final boolean observe;
     private final Map<String, CloudSpec> chosen = new TreeMap<>();
     private final Set<String> profiles = new HashSet<>();
@@ -59,11 +60,16 @@ final class CloudIdentities {
         this.answers = new CloudAnswers(context, observe);
         this.assumed = new AssumedRoles(context);
         this.roles = new AwsRolesModule(context, folder, observe);
+        this.states = new StateAccess(new StateAccounts(context, answers, profiles::add), roles, folder, earlier);
     }
 
     /** Whether the new stacks only plan, and so need no identity for applies. */
     boolean observe() {
         return observe;
+    }
+
+    StateAccess states() {
+        return states;
     }
 
     AwsRolesModule roles() {
@@ -284,6 +290,7 @@ final class CloudIdentities {
 
         warnings.forEach(context::warn);
         roles.warnings().forEach(context::warn);
+        states.warnings().forEach(context::warn);
     }
 
     void warnOfSharedAccounts(List<StackSpec> added) {

@@ -27,6 +27,13 @@ final class CloudOptions {
             description = "the AWS account; init writes a module that creates a plan role and an apply role there")
     private List<String> awsAccount = new ArrayList<>();
 
+    @Option(
+            names = "--aws-state-account",
+            paramLabel = "[STACK=]ID",
+            description =
+                    "the AWS account of the S3 backend's bucket and lock table (default: that of the backend's role, or the stack's)")
+    private List<String> awsStateAccount = new ArrayList<>();
+
     @Option(names = "--aws-plan-role", paramLabel = "[STACK=]ARN", description = "an existing read-only role for plans")
     private List<String> awsPlanRole = new ArrayList<>();
 
@@ -104,6 +111,7 @@ final class CloudOptions {
     /** The flags that take a value for all stacks, or {@code STACK=VALUE} for one. */
     enum Flag {
         AWS_ACCOUNT("[0-9]{12}", "an account ID of 12 digits"),
+        AWS_STATE_ACCOUNT("[0-9]{12}", "an account ID of 12 digits"),
         AWS_PLAN_ROLE(ROLE, "an ARN such as arn:aws:iam::123456789012:role/plan"),
         AWS_APPLY_ROLE(ROLE, "an ARN such as arn:aws:iam::123456789012:role/apply"),
         AWS_REGION(AwsProfile.REGION, "a region such as eu-central-1"),
@@ -158,6 +166,7 @@ final class CloudOptions {
     private List<String> given(Flag flag) {
         return switch (flag) {
             case AWS_ACCOUNT -> awsAccount;
+            case AWS_STATE_ACCOUNT -> awsStateAccount;
             case AWS_PLAN_ROLE -> awsPlanRole;
             case AWS_APPLY_ROLE -> awsApplyRole;
             case AWS_REGION -> awsRegion;

@@ -327,7 +327,7 @@ final class FirstRun {
         files.addSecret(LocalFiles.files(stacks.stacks(), secrets.folder()));
         spare.ifPresent(it -> files.addSecret(Map.of(it.file(), it.text())));
         files.add(settings);
-        files.add(stacks.cloud().roles().files());
+        files.update(stacks.cloud().roles().files());
         files.add(
                 Map.of(folder.agents(), StarterFiles.agents(team.agents().keySet(), StarterValues.installers(values))));
         Path readme = folder.root().resolve("README.md");

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         abbreviateSynopsis = true,
         description = {
             "Writes one folder with the chart values and signed settings for a repository: roster, policies, a stack for each root module, and guards for its data. Changes nothing in the cluster or on the forge.",
-            "Asks for whatever the flags leave open. Run it again to add the stacks of new root modules, or authors and bots. Of the existing files, it edits only the roster."
+            "Asks for whatever the flags leave open. Run it again to add the stacks of new root modules, or authors and bots. Of the existing files, it edits only the roster and the generated lists of states."
         })
 public final class InitCommand extends CliCommand {
     /** The flags that only a first run uses. */
@@ -148,7 +148,7 @@ public final class InitCommand extends CliCommand {
             key.ifPresent(it -> sign(context, folder, written, it));
         } else {
             NewFiles roles = new NewFiles();
-            roles.add(run.stacks().cloud().roles().files());
+            roles.update(run.stacks().cloud().roles().files());
             roles.write();
         }
         printSteps(context, folder, run.stacks(), forRoster, List.of());
@@ -204,12 +204,12 @@ public final class InitCommand extends CliCommand {
                         .collect(Collectors.joining()));
 
         steps.addAll(WriteBackChoice.steps(stacks.stacks(), folder));
+        steps.addAll(stacks.cloud().states().steps());
         steps.addAll(afterInstall);
         context.say("");
         context.say("Next:");
         for (int i = 0; i < steps.size(); i++) {
             context.say("  " + (i + 1) + ". " + steps.get(i));
         }
-        WriteBackChoice.bucketPolicy(stacks.stacks(), folder).forEach(context::say);
     }
 }

@@ -229,7 +229,7 @@ final class LaterRun {
             files.addSecret(secrets.ignoreFile());
             files.addSecret(LocalFiles.files(stacks.stacks(), secrets.folder()));
         }
-        files.add(stacks.cloud().roles().files());
+        files.update(stacks.cloud().roles().files());
         Path details = report.addTo(files, folder);
         files.write();
         context.say("");

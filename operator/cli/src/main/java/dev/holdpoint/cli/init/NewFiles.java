@@ -16,13 +16,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Creates a set of files, all or none. It never replaces one. */
+/** Creates a set of files, all or none. It replaces only those that are added with {@link #update}. */
 final class NewFiles {
     private final Map<Path, String> texts = new LinkedHashMap<>();
+    private final Map<Path, String> replaced = new LinkedHashMap<>();
     private final Set<Path> secret = new HashSet<>();
 
     void add(Map<Path, String> files) {
         texts.putAll(files);
+    }
+
+    /** Files that may replace an earlier version which Holdpoint generated. */
+    void update(Map<Path, String> files) {
+        files.forEach((file, text) ->
+                (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) ? replaced : texts).put(file, text));
     }
 
     /** Files that only their owner may read, in a folder that only the owner may enter. */
@@ -58,6 +65,14 @@ final class NewFiles {
                         + (left.isEmpty() ? "; nothing was written" : "; delete " + left + " before you try again"));
             }
         }
+        replaced.forEach((file, text) -> {
+            try {
+                Files.writeString(file, text);
+            } catch (IOException e) {
+                throw UserError.badInputLine(
+                        "cannot write " + file + ": " + cause(e) + "; delete " + created + " before you try again");
+            }
+        });
     }
 
     private static Path create(Path file) throws IOException {

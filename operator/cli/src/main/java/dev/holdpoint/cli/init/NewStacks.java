@@ -187,16 +187,15 @@ record NewStacks(
             CloudIdentities cloud,
             LocalFiles local,
             CiReport ci) {
-        cloud.checkFlags(preview.drafts().stream()
-                .map(draft -> draft.stack().name())
-                .collect(Collectors.toCollection(TreeSet::new)));
         List<Adoption.DraftedStack> fresh = preview.drafts().stream()
                 .filter(draft -> isNew.test(draft.stack().name(), draft.spec()))
                 .toList();
         List<Adoption.DraftedStack> supported =
                 fresh.stream().filter(draft -> draft.stack().getsFile()).toList();
-        supported.forEach(draft -> cloud.roles().restrict(new PlanRoleLimits(draft, preview.drafts())));
-        cloud.roles().addWriteBack(WriteBackChoice.backends(supported));
+        cloud.states().grant(supported, preview.drafts());
+        cloud.checkFlags(preview.drafts().stream()
+                .map(draft -> draft.stack().name())
+                .collect(Collectors.toCollection(TreeSet::new)));
         cloud.roles()
                 .addTeamRoles(supported.stream()
                         .collect(Collectors.toMap(it -> it.stack().name(), Adoption.DraftedStack::spec)));

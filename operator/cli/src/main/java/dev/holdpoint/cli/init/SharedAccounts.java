@@ -2,6 +2,7 @@ package dev.holdpoint.cli.init;
 
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.Stage;
+import dev.holdpoint.ports.state.StateBackend;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,6 +38,7 @@ final class SharedAccounts {
         return Stream.concat(
                 Stream.ofNullable(stack.cloud.awsProfiles)
                         .flatMap(List::stream)
+                        .filter(it -> !StateBackend.isStateProfile(it))
                         .map(it -> "AWS account " + EarlierClouds.account(it.planRole)),
                 Stream.ofNullable(stack.cloud.plan).flatMap(List::stream).flatMap(it -> switch (it.name) {
                     case "AWS_ROLE_ARN" -> Stream.of("AWS account " + EarlierClouds.account(it.value));

@@ -108,9 +108,10 @@ public final class StackAddCommand extends DraftCommand {
             documents.forEach(route::editor);
         });
         NewFiles files = new NewFiles();
-        files.add(stacks.cloud().roles().files());
+        files.update(stacks.cloud().roles().files());
         files.write();
         stacks.cloud().roles().steps().forEach(terminal::say);
+        stacks.cloud().states().steps().forEach(terminal::say);
         return "Add the stack "
                 + stacks.stacks().stream().map(it -> it.stack().name()).collect(Collectors.joining(", "));
     }

@@ -5,7 +5,6 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.adopt.Adoption;
 import dev.holdpoint.cli.adopt.WriteBackArguments;
 import dev.holdpoint.cli.folder.AwsModule;
-import dev.holdpoint.cli.folder.BucketPolicy;
 import dev.holdpoint.cli.folder.InstallFolder;
 import dev.holdpoint.cli.folder.WriteBackFiles;
 import dev.holdpoint.ports.Stalled;
@@ -15,10 +14,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Decides which new stacks get {@code spec.backend}. A script gets none unless it asks, or all earlier stacks have one. */
 final class WriteBackChoice {
+    private static final int MAX_COMMANDS = 2;
+
     private final InitContext context;
     private final boolean usual;
     private Boolean wanted;
@@ -36,7 +36,7 @@ final class WriteBackChoice {
             return;
         }
         try {
-            BackendSpec backend = WriteBackArguments.spec(s3);
+            BackendSpec backend = WriteBackArguments.spec(WriteBackArguments.kept(s3));
             if (wanted == null) {
                 wanted = context.yesOrNo(
                         "Keep the states current and locked in your S3 bucket? The attestor then needs access to it",
@@ -79,17 +79,9 @@ final class WriteBackChoice {
                                         + page + "."),
                 "Show that plans cannot read the states, which starts write-back: "
                         + backends.keySet().stream()
+                                .limit(MAX_COMMANDS)
                                 .map(it -> "holdpoint doctor --stack " + it)
-                                .collect(Collectors.joining("; ")),
-                "Once the states are imported, add the bucket policy below.");
-    }
-
-    /** The lines that follow the steps. */
-    static List<String> bucketPolicy(List<Adoption.DraftedStack> stacks, InstallFolder folder) {
-        Map<String, S3Backend> backends = backends(stacks);
-        return backends.isEmpty()
-                ? List.of()
-                : Stream.concat(Stream.of(""), BucketPolicy.advice(backends.values(), AwsModule.all(folder)).stream())
-                        .toList();
+                                .collect(Collectors.joining("; "))
+                        + (backends.size() > MAX_COMMANDS ? ", and so on" : ""));
     }
 }

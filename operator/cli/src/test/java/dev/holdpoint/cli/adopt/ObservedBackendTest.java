@@ -73,7 +73,8 @@ class ObservedBackendTest {
                         "true",
                         "endpoints.s3",
                         "https://s3.example"));
-        assertThat(draft.stack().notes()).anyMatch(note -> note.contains("assume_role.role_arn is not used"));
+        assertThat(draft.stack().notes())
+                .anyMatch(note -> note.contains("AWS account 123456789012. Holdpoint does not use that role"));
         assertThat(needs(draft))
                 .as("a role that reads the bucket, and no import")
                 .containsExactly("aws");

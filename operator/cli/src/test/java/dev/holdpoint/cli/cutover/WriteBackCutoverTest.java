@@ -2,12 +2,15 @@ package dev.holdpoint.cli.cutover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.TextNode;
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.Pasted;
 import dev.holdpoint.cli.admin.SettingsSignCommand;
+import dev.holdpoint.cli.doctor.LockFindings;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.ports.run.StackCheck;
 import dev.holdpoint.testing.Shop;
@@ -34,11 +37,16 @@ final class WriteBackCutoverTest {
     private static final byte[] OBJECT =
             ObservedShop.state(7).replace("1.11.4", "1.5.7").getBytes(StandardCharsets.UTF_8);
 
+    private static final String LOCK = "{\"ID\":\"holdpoint-shop-prod\"}";
+
     private HttpServer bucket;
     private ObservedShop shop;
     private Path module;
     private volatile String reason = "NotImported";
     private volatile boolean plansAreDenied;
+
+    /** The access key whose account has the table that the attestor has locked. */
+    private volatile String seesTheLock = "ada";
 
     @BeforeEach
     void open(@TempDir Path folder) throws IOException {
@@ -49,14 +57,15 @@ final class WriteBackCutoverTest {
             request.getResponseBody().write(OBJECT);
             request.close();
         });
+        bucket.createContext("/", this::answer);
+        bucket.createContext("/shop-state/prod.tfstate.tflock", request -> send(request, LOCK));
         bucket.start();
         shop = new ObservedShop(folder, settings -> {
             if (settings instanceof InfrastructureStack stack) {
                 stack.getSpec().observe.config = List.of(
                         ObservedShop.argument("bucket", "shop-state"),
-                        ObservedShop.argument(
-                                "endpoints.s3",
-                                "http://127.0.0.1:" + bucket.getAddress().getPort()),
+                        ObservedShop.argument("endpoints.s3", url()),
+                        ObservedShop.argument("endpoints.sts", url()),
                         ObservedShop.argument("key", "prod.tfstate"),
                         ObservedShop.argument("region", "eu-west-1"),
                         ObservedShop.argument("use_path_style", "true"));
@@ -83,6 +92,34 @@ final class WriteBackCutoverTest {
     void close() {
         shop.close();
         bucket.stop(0);
+    }
+
+    private String url() {
+        return "http://127.0.0.1:" + bucket.getAddress().getPort();
+    }
+
+    /** Answers as STS and DynamoDB, and with the lock file. */
+    private void answer(HttpExchange request) throws IOException {
+        String asked = new String(request.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+        String answer;
+        if (asked.contains("Action=AssumeRole")) {
+            answer = """
+                    <AssumeRoleResponse><AssumeRoleResult><Credentials><AccessKeyId>%s</AccessKeyId>
+                    <SecretAccessKey>secret</SecretAccessKey><SessionToken>token</SessionToken>
+                    <Expiration>2100-01-01T00:00:00Z</Expiration></Credentials></AssumeRoleResult></AssumeRoleResponse>""".formatted(asked.replaceFirst(".*role%2F([-a-z]+).*", "$1"));
+        } else if (request.getRequestHeaders().getFirst("Authorization").contains("=" + seesTheLock + "/")) {
+            answer = "{\"Item\": {\"Info\": {\"S\": " + new TextNode(LOCK) + "}}}";
+        } else {
+            answer = "{}";
+        }
+        send(request, answer);
+    }
+
+    private static void send(HttpExchange request, String text) throws IOException {
+        request.getResponseHeaders().add("ETag", "\"lock\"");
+        request.sendResponseHeaders(200, text.length());
+        request.getResponseBody().write(text.getBytes(StandardCharsets.UTF_8));
+        request.close();
     }
 
     private void report(InfrastructureStack stack) {
@@ -136,7 +173,13 @@ final class WriteBackCutoverTest {
         shop.keyboard = Optional.of((prompt, hidden) -> "");
         Cli checked = expect(
                 Exit.STALLED,
-                shop.cutover("", Shop.STACK, "--backend-config", "dynamodb_table=locks"),
+                shop.cutover(
+                        "",
+                        Shop.STACK,
+                        "--backend-config",
+                        "dynamodb_table=locks",
+                        "--backend-config",
+                        "endpoints.dynamodb=" + url()),
                 "is not created yet",
                 "lock file and DynamoDB lock",
                 " --write-back");
@@ -175,7 +218,7 @@ final class WriteBackCutoverTest {
         assertThat(shop.stack().getSpec()).matches(it -> it.backend != null && it.existingState == null);
         assertThat(shop.stack().getSpec().observe.config)
                 .extracting(it -> it.name)
-                .containsExactly("bucket", "endpoints.s3", "key", "region", "use_path_style");
+                .containsExactly("bucket", "endpoints.s3", "endpoints.sts", "key", "region", "use_path_style");
 
         // The pipeline applies, and the team comes back.
         shop.backendHas(9);
@@ -183,6 +226,54 @@ final class WriteBackCutoverTest {
         Cli second = expect(Exit.HUMANS, shop.cutover("y\n", Shop.STACK), "1 more signature");
         benSigns(second);
         expect(Exit.REFUSED, again(second), "now enforces", "says ForeignWrite");
+    }
+
+    @Test
+    void a_state_in_another_account_gets_a_role_and_its_lock_is_read_as_the_backend_block_would() throws IOException {
+        Files.writeString(shop.world.clone.resolve("shop/backend.tf"), """
+                terraform {
+                  backend "s3" {
+                    bucket         = "shop-state"
+                    key            = "prod.tfstate"
+                    dynamodb_table = "locks"
+                    encrypt        = true
+                    kms_key_id     = "arn:aws:kms:eu-west-1:333333333333:key/1234"
+                    endpoints      = { dynamodb = "%s" }
+                    assume_role    = { role_arn = "arn:aws:iam::333333333333:role/state-keeper" }
+                  }
+                }
+                """.formatted(url()));
+        Path other = Files.createDirectory(module.resolveSibling("aws-roles-333333333333"));
+        Files.writeString(other.resolve("main.tf"), "allowed_account_ids = [\"333333333333\"]");
+        String role = "arn:aws:iam::333333333333:role/holdpoint-backend";
+
+        Cli checked = expect(
+                Exit.STALLED,
+                shop.cutover("", Shop.STACK, "--write-back"),
+                "aws-roles' apply",
+                "aws-roles-333333333333' apply");
+        assertThat(other.resolve("backend-role.tf")).content().contains("123456789012:role/holdpoint-attestor");
+        assertThat(module.resolve("written-back"))
+                .as("the attestor's own access")
+                .doesNotExist();
+        Files.writeString(other.resolve("terraform.tfstate"), "shop-state/prod.tfstate.tflock");
+        Files.writeString(module.resolve("terraform.tfstate"), "assume-backend-roles " + role);
+        Cli signed = expect(Exit.HUMANS, again(checked), "policy of the KMS key", "Admit them wherever");
+        benSigns(signed);
+        Cli opened = expect(Exit.HUMANS, again(signed), "holdpoint approve");
+        assertThat(shop.stack().getSpec().backend.role).isEqualTo(role);
+        assertThat(other.resolve("denied/shop-prod.json")).exists();
+        shop.store(Shop.STACK);
+        attestorReports("Current");
+
+        expect(Exit.STALLED, again(opened), "does not see Holdpoint's lock in the DynamoDB table locks");
+        assertThat(new LockFindings(backend -> List.of()).advice(shop.stacks()))
+                .singleElement()
+                .matches(it -> it.what().contains("does not see") && it.well(), "doctor warns");
+        seesTheLock = "state-keeper";
+        Cli done = expect(Exit.DONE, again(opened), "is complete", role, "AWS Backup");
+
+        assertThat(done.output()).doesNotContain("warn", "role/holdpoint-attestor");
     }
 
     @Test

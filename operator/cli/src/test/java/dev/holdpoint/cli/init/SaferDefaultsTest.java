@@ -11,6 +11,7 @@ import dev.holdpoint.cli.adopt.CheckoutStatus;
 import dev.holdpoint.cli.adopt.LocalValues;
 import dev.holdpoint.cli.adopt.RepositoryIndex;
 import dev.holdpoint.cli.folder.AwsModule;
+import dev.holdpoint.cli.folder.StateUse;
 import dev.holdpoint.review.scan.ConfigurationParser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,12 +99,25 @@ class SaferDefaultsTest {
         stack("prod", "app", true);
         stack("staging", "app", true);
         List<Adoption.DraftedStack> drafts = preview(observe).drafts();
-        String policy = new PlanRoleLimits(drafts.getFirst(), drafts).fill(AwsModule.template("limits.tf"));
-        assertThat(ConfigurationParser.parse("roles.tf", policy)).isPresent();
-        assertThat(policy)
-                .contains("dynamodb:GetItem\"", "sqs:ReceiveMessage", ":states/staging.tfstate")
+        PlanRoleLimits limits = limits(drafts.getFirst());
+        String roles = limits.addTo(AwsModule.template("stack.tf"), "holdpoint-prod");
+        assertThat(ConfigurationParser.parse("roles.tf", roles)).isPresent();
+        assertThat(roles)
+                .contains("dynamodb:GetItem\"", "sqs:ReceiveMessage", "permissions_boundary", "\"states\",")
                 .doesNotContain("@");
-        assertThat(policy.contains(":states/prod.tfstate")).isEqualTo(!observe);
+        assertThat(limits.states()).isEqualTo(observe ? Set.of("states/prod.tfstate") : Set.of());
+    }
+
+    private static PlanRoleLimits limits(Adoption.DraftedStack draft) {
+        return PlanRoleLimits.of(draft, StateUse.of(draft.spec()).stream().toList(), Set.of("states"));
+    }
+
+    @Test
+    void a_key_from_the_repository_becomes_neither_hcl_nor_a_wildcard() {
+        String role = PlanRoleLimits.reader("web", "holdpoint-web-state", List.of("states/a\" *%{x}"));
+
+        assertThat(ConfigurationParser.parse("reader.tf", role)).isPresent();
+        assertThat(role).contains("\"states/a\\\" $${*}%%{x}\"");
     }
 
     @Test
@@ -118,15 +132,11 @@ class SaferDefaultsTest {
                 }
                 """);
         List<Adoption.DraftedStack> drafts = preview(false).drafts();
-        PlanRoleLimits items = new PlanRoleLimits(drafts.getFirst(), drafts);
-        String decryption = new PlanRoleLimits(drafts.getLast(), drafts).decryption(AwsModule.template("state.tf"));
 
-        assertThat(items.fill(AwsModule.template("limits.tf"))).doesNotContain("\"dynamodb:GetItem\"");
-        assertThat(items.decryption(AwsModule.template("state.tf"))).isEmpty();
-        assertThat(ConfigurationParser.parse("roles.tf", decryption)).isPresent();
-        assertThat(decryption)
-                .contains("kms:Decrypt", ":::network-states\"", ":::network-states/*\"")
-                .doesNotContain(":::states", "@");
+        assertThat(limits(drafts.getFirst()).addTo(AwsModule.template("stack.tf"), "holdpoint-items"))
+                .doesNotContain("\"dynamodb:GetItem\"");
+        assertThat(limits(drafts.getFirst()).states()).isEmpty();
+        assertThat(limits(drafts.getLast()).states()).containsExactly("network-states/live/network.tfstate");
     }
 
     private static List<StackSpec> in(Stage stage, String account) {

@@ -27,6 +27,7 @@ import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.ObjectVersion;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.s3.model.S3Object;
 import software.amazon.awssdk.services.s3.model.ServerSideEncryption;
 
 /** The {@link BackendStore} in an S3-compatible bucket and its DynamoDB table. It never deletes the state object. */
@@ -36,6 +37,7 @@ public final class S3BackendStore implements BackendStore {
             "s3:PutObject, s3:PutObjectAcl if the backend has an acl, and kms:GenerateDataKey if it has a KMS key";
     private static final String INFO = "Info";
     private static final String DIGEST = "Digest";
+    private static final int MAX_KEYS = 200_000;
     private static final int CONFLICT = 409;
     private static final int PRECONDITION_FAILED = 412;
 
@@ -92,6 +94,22 @@ public final class S3BackendStore implements BackendStore {
                         .filter(it -> it.key().equals(backend.key()))
                         .map(ObjectVersion::versionId)
                         .toList());
+    }
+
+    /** The keys of all objects in the bucket. */
+    public List<String> keys() {
+        List<String> keys = request(
+                "",
+                "s3:ListBucket",
+                () -> s3.listObjectsV2Paginator(it -> it.bucket(backend.bucket())).contents().stream()
+                        .limit(MAX_KEYS + 1)
+                        .map(S3Object::key)
+                        .toList());
+        if (keys.size() > MAX_KEYS) {
+            throw new Stalled("the bucket " + backend.bucket() + " has more than " + MAX_KEYS
+                    + " objects, too many to find its states; move them to a bucket of their own");
+        }
+        return keys;
     }
 
     private Optional<Content> get(String key, String version) {

@@ -7,9 +7,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
@@ -101,6 +103,17 @@ public final class BucketLogin {
      */
     public BucketLogin assuming(String role, Optional<String> externalId, S3Backend backend) {
         return new BucketLogin(new RoleSession(this, role, externalId, backend), authorities);
+    }
+
+    /** Signs in, and returns the keys under the names that STS gives them. */
+    public Map<String, String> resolve() {
+        AwsCredentials keys = provider.resolveCredentials();
+        Map<String, String> all =
+                new HashMap<>(Map.of("AccessKeyId", keys.accessKeyId(), "SecretAccessKey", keys.secretAccessKey()));
+        if (keys instanceof AwsSessionCredentials session) {
+            all.put("SessionToken", session.sessionToken());
+        }
+        return all;
     }
 
     AwsCredentialsProvider provider() {
