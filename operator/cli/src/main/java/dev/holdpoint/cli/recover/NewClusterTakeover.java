@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.recover;
 
 import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.cli.AwsProfileOption;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
@@ -20,7 +21,12 @@ import java.util.List;
  * @param secrets null for the default folder
  */
 record NewClusterTakeover(
-        UserTerminal terminal, Path root, Path stateKey, Path secrets, ReplacementSecrets replacement) {
+        UserTerminal terminal,
+        Path root,
+        Path stateKey,
+        Path secrets,
+        ReplacementSecrets replacement,
+        AwsProfileOption aws) {
     void prepare(
             FolderSettings folder,
             RecoverySource source,
@@ -54,7 +60,7 @@ record NewClusterTakeover(
         terminal.say("  1. Each settings signer reads the diff and runs: holdpoint settings sign -f " + dir);
         terminal.say("  2. On the new cluster: holdpoint install " + dir
                 + (secrets == null ? "" : " --secrets " + ShellWord.of(secrets)));
-        terminal.say("  3. holdpoint recover " + dir + " --state-key " + ShellWord.of(stateKey));
+        terminal.say("  3. holdpoint recover " + dir + " --state-key " + ShellWord.of(stateKey) + aws.flags());
     }
 
     private NewClusterKeys keys(FolderSettings folder, String key, List<TakeoverDraft> drafts) {

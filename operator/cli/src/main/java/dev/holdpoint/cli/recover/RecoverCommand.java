@@ -169,7 +169,7 @@ public final class RecoverCommand extends CliCommand {
         } else if (export != null) {
             CopyExport.print(export, repositoryOf(export, folder), source, terminal);
         } else if (prepare) {
-            new NewClusterTakeover(terminal, root, stateKey, secrets, replacement)
+            new NewClusterTakeover(terminal, root, stateKey, secrets, replacement, aws)
                     .prepare(folder, source, new TakeoverDraft.Decisions(accept, skip, amend), key, dryRun);
         } else {
             store(folder, source);
