@@ -44,10 +44,12 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>21</maven.compiler.release>
-    <!-- java-operator-sdk brings fabric8 through its own BOM, so the two never disagree. -->
+    <!-- Held: 5.3.2 predates a fix for lost events (java-operator-sdk issue 3398). Go straight to a release that has it. -->
     <josdk.version>5.2.3</josdk.version>
-    <fabric8.version>7.5.2</fabric8.version>
+    <!-- Held at 7: fabric8 8 needs Jackson 3, and java-operator-sdk 5 is built for fabric8 7. -->
+    <fabric8.version>7.9.0</fabric8.version>
     <jgit.version>7.8.1.202611041320-r</jgit.version>
+    <!-- Held at 2, which fabric8 7 needs. -->
     <jackson.version>2.22.4</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -63,6 +65,7 @@
     <protobuf.version>4.36.2</protobuf.version>
     <tink.version>1.24.0</tink.version>
     <aws.version>2.59.7</aws.version>
+    <!-- Behind aws.version, because no later release of this module could be fetched and tested. Merge the two when one can. -->
     <aws.backup.version>2.42.40</aws.backup.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <jetty.version>12.1.15</jetty.version>
@@ -157,17 +160,18 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <dependency>
-        <groupId>io.javaoperatorsdk</groupId>
-        <artifactId>operator-framework-bom</artifactId>
-        <version>${josdk.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
+      <!-- The first BOM wins, and the operator SDK's names an older fabric8. -->
       <dependency>
         <groupId>io.fabric8</groupId>
         <artifactId>kubernetes-client-bom</artifactId>
         <version>${fabric8.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.javaoperatorsdk</groupId>
+        <artifactId>operator-framework-bom</artifactId>
+        <version>${josdk.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -370,6 +374,7 @@
       <dependency>
         <groupId>com.networknt</groupId>
         <artifactId>json-schema-validator</artifactId>
+        <!-- Held at 2: version 3 needs Jackson 3. -->
         <version>2.0.8</version>
       </dependency>
       <dependency>

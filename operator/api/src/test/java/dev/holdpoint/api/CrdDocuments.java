@@ -77,9 +77,11 @@ final class CrdDocuments {
         requireSpec(root);
     }
 
-    /** The generator ignores a kind's description, and spec and status are inherited, so they cannot be annotated. */
+    /** Spec and status are inherited, so they cannot be annotated. */
     private static void describe(ObjectNode root, Class<?> type) {
         String kind = type.getSimpleName();
+        // The key's position in the file must not depend on the generator's version.
+        root.remove("description");
         root.put("description", type.getAnnotation(JsonClassDescription.class).value());
         property(root, "spec").put("description", "The definition of this " + kind + ".");
         ObjectNode status = property(root, "status");

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * deadline only between requests, so a request that hangs would let a leader outlive its Lease; this class watches the renewals
  * as an HTTP interceptor. The SDK also never releases the Lease, so each upgrade would wait for it to expire.
  *
- * <p>A replica counts as elected only once it has written the Lease. fabric8 before 7.7 announces a leader that merely reads its
- * own name there, as a restarted container does, although the standby can still win the write.
+ * <p>A replica counts as elected only once it has written the Lease. A restarted container reads its own name
+ * there, and the standby can still win the write.
  */
 final class LeaderElection implements Interceptor {
     static final Duration LEASE = Duration.ofSeconds(15);

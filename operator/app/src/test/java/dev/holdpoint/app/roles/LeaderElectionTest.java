@@ -10,14 +10,10 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
-import io.fabric8.kubernetes.client.extended.leaderelection.LeaderElectionConfigBuilder;
-import io.fabric8.kubernetes.client.extended.leaderelection.resourcelock.LeaseLock;
 import io.fabric8.kubernetes.client.jdkhttp.JdkHttpClientFactory;
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -100,38 +96,17 @@ class LeaderElectionTest {
     void a_restarted_leader_that_reads_its_own_name_works_only_once_it_has_written_the_lease() throws Exception {
         Lease own = lease("holdpoint-operator", "operator-a");
         ExecutorService reconciles = ReconcileThreads.pool(election);
-        kube.whenFailing(request -> request.startsWith("GET") ? 0 : 409);
-        CountDownLatch announced = new CountDownLatch(1);
-        CompletableFuture<?> elector = client.leaderElector()
-                .withConfig(new LeaderElectionConfigBuilder()
-                        .withName("test")
-                        .withLock(new LeaseLock(own.getMetadata(), "operator-a"))
-                        .withLeaseDuration(LeaderElection.LEASE)
-                        .withRenewDeadline(LeaderElection.RENEW_DEADLINE)
-                        .withRetryPeriod(Duration.ofMillis(100))
-                        .withLeaderCallbacks(new LeaderCallbacks(
-                                () -> {
-                                    sdk.onStartLeading();
-                                    announced.countDown();
-                                },
-                                () -> {},
-                                leader -> {}))
-                        .build())
-                .build()
-                .start();
         try {
-            assertThat(announced.await(30, TimeUnit.SECONDS)).isTrue();
+            client.resource(own).require();
+            sdk.onStartLeading();
             Future<Boolean> reconcile = reconciles.submit(election::isElected);
 
             assertThatThrownBy(() -> reconcile.get(500, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
             assertThat(election.isElected()).isFalse();
 
-            elector.cancel(true);
-            kube.whenFailing(request -> 0);
             client.resource(own).update();
             assertThat(reconcile.get(30, TimeUnit.SECONDS)).isTrue();
         } finally {
-            elector.cancel(true);
             reconciles.shutdown();
         }
     }

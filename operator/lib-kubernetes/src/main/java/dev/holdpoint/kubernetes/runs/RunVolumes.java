@@ -9,7 +9,6 @@ import dev.holdpoint.review.derive.CloudEnvironment;
 import dev.holdpoint.review.derive.EngineUpgrade;
 import dev.holdpoint.review.derive.StackPrograms;
 import dev.holdpoint.review.scan.NewProviders;
-import io.fabric8.kubernetes.api.model.EmptyDirVolumeSource;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeBuilder;
@@ -187,7 +186,11 @@ final class RunVolumes {
                 .withNewProjected()
                 .withDefaultMode(TOKEN_MODE)
                 .addNewSource()
-                .withNewServiceAccountToken(RunPaths.AUDIENCE, TOKEN_SECONDS, "token")
+                .withNewServiceAccountToken()
+                .withAudience(RunPaths.AUDIENCE)
+                .withExpirationSeconds(TOKEN_SECONDS)
+                .withPath("token")
+                .endServiceAccountToken()
                 .endSource()
                 .endProjected()
                 .build();
@@ -204,7 +207,11 @@ final class RunVolumes {
                 .withNewProjected()
                 .withDefaultMode(TOKEN_MODE)
                 .addNewSource()
-                .withNewServiceAccountToken(audience, RunLabels.CLOUD_TOKEN_SECONDS, "token")
+                .withNewServiceAccountToken()
+                .withAudience(audience)
+                .withExpirationSeconds(RunLabels.CLOUD_TOKEN_SECONDS)
+                .withPath("token")
+                .endServiceAccountToken()
                 .endSource()
                 .endProjected()
                 .build();
@@ -222,12 +229,18 @@ final class RunVolumes {
                 .withNewProjected()
                 .withDefaultMode(TOKEN_MODE)
                 .addNewSource()
-                .withNewServiceAccountToken(null, apiTokenSeconds(), "token")
+                .withNewServiceAccountToken()
+                .withExpirationSeconds(apiTokenSeconds())
+                .withPath("token")
+                .endServiceAccountToken()
                 .endSource()
                 .addNewSource()
                 .withNewConfigMap()
                 .withName("kube-root-ca.crt")
-                .addNewItem("ca.crt", null, "ca.crt")
+                .addNewItem()
+                .withKey("ca.crt")
+                .withPath("ca.crt")
+                .endItem()
                 .endConfigMap()
                 .endSource()
                 .addNewSource()
@@ -245,14 +258,19 @@ final class RunVolumes {
     private static Volume memory(String name, String limit) {
         return new VolumeBuilder()
                 .withName(name)
-                .withEmptyDir(new EmptyDirVolumeSource("Memory", new Quantity(limit)))
+                .withNewEmptyDir()
+                .withMedium("Memory")
+                .withSizeLimit(new Quantity(limit))
+                .endEmptyDir()
                 .build();
     }
 
     private static Volume disk(String name, String limit) {
         return new VolumeBuilder()
                 .withName(name)
-                .withEmptyDir(new EmptyDirVolumeSource(null, new Quantity(limit)))
+                .withNewEmptyDir()
+                .withSizeLimit(new Quantity(limit))
+                .endEmptyDir()
                 .build();
     }
 
