@@ -131,8 +131,8 @@ class BusyDayTest extends OnRandomDay {
                     .as(() -> "open: " + openOnForge() + "; " + leftOver())
                     .isLessThan(80);
             awaitSoak(changes);
-            for (DayPullRequest pull : pulls) {
-                if (isOpen(pull) && turn >= pull.restsUntil && !recover(pull) && pull.isCounted() && isQuiet(pull)) {
+            for (DayPullRequest pull : open()) {
+                if (turn >= pull.restsUntil && !recover(pull) && !hurry(pull) && pull.isCounted() && isQuiet(pull)) {
                     finish(pull);
                 }
             }

@@ -36,8 +36,8 @@ final class DayDatabase {
         Path program = PROVIDER.install(cache, progress);
         h1 = PackageHash.of(program);
         mirror = folder.resolve("mirror");
-        Path version = mirror.resolve("registry.opentofu.org/" + PROVIDER.source() + "/" + PROVIDER.version());
-        Files.createSymbolicLink(Files.createDirectories(version).resolve(program.getFileName()), program);
+        Path versions = Files.createDirectories(mirror.resolve("registry.opentofu.org/" + PROVIDER.source()));
+        Files.createSymbolicLink(versions.resolve(PROVIDER.version()), program.getParent());
         daemons = new Daemons(folder.resolve("daemons"));
         server = new PostgresServer(
                 new PostgresPackage(cache, progress), folder.resolve("postgres"), "127.0.0.1", freePort());

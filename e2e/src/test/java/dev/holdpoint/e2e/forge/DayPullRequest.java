@@ -35,7 +35,10 @@ final class DayPullRequest {
     /** Whether it has the edit of an emergency. Nobody closes or revises it. */
     boolean emergency;
 
-    /** Until this turn, people leave its rejection alone. */
+    /** Whether people approve it as soon as it asks, so that the day reaches its events. */
+    boolean hurried;
+
+    /** Until this turn, people leave it alone. */
     int restsUntil;
 
     /** Whether somebody closed it unapplied. */

@@ -206,7 +206,7 @@ abstract class OnBusyDay extends OnDayAuthors {
                 .toList();
     }
 
-    private InfrastructureChange changeOf(RunRequest run) {
+    InfrastructureChange changeOf(RunRequest run) {
         return shop.world.changes().byUid(run.change().uid).orElseThrow();
     }
 

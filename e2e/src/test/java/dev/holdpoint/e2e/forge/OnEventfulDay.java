@@ -112,7 +112,7 @@ abstract class OnEventfulDay extends OnBusyDay {
         stacks.pods.login = database.map(DayDatabase::login).orElse(Map.of());
         Set<String> signed = new HashSet<>();
         for (int i = 0; !all(first, it -> it.outcome != null && it.outcome.merged != null); i++) {
-            assertThat(i).as(() -> "the first apply: " + status(first).message).isLessThan(60);
+            assertThat(i).as(() -> "the first apply: " + status(first).message).isLessThan(30);
             stacks.work();
             List<InfrastructureChange> parts = parts(first);
             approveOnce(parts, signed);
@@ -189,7 +189,7 @@ abstract class OnEventfulDay extends OnBusyDay {
     /** Without a backend, Holdpoint cannot notice an outside apply. On-call must see to it that no other apply is due. */
     boolean isIdle(String stack) {
         return !paused.contains(stack)
-                && open().stream().allMatch(this::isQuiet)
+                && open().stream().allMatch(it -> isQuiet(it) || stacksOf(it.last()).noneMatch(stack::equals))
                 && changes.stream()
                         .filter(it -> it.getSpec().stacks.contains(stack))
                         .map(InfrastructureChange::getStatus)

@@ -29,9 +29,9 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 
 /** Chooses by a seed what people do on a busy day. */
 abstract class OnRandomDay extends OnEventfulDay {
-    private static final int TURNS = 22;
+    private static final int TURNS = 20;
     private static final int MAX_OPEN = 3;
-    private static final int MAX_OPENED = 4;
+    private static final int MAX_OPENED = 3;
     static final List<String> SIGNERS = List.of("ada", "ben");
     private static final Pattern COMMANDS = Pattern.compile("```sh\\s+(git .*?)```", Pattern.DOTALL);
 
@@ -41,8 +41,7 @@ abstract class OnRandomDay extends OnEventfulDay {
     /** The turns of the morning in which everybody waited for a take-in. */
     private int spent;
 
-    /** The emergencies for which an approver has ended the wait. */
-    private final Set<DayPullRequest> resumed = new HashSet<>();
+    
 
     /** Something that people can do to an open pull request. */
     private record Move(int weight, Predicate<DayPullRequest> possible, ThrowingConsumer<DayPullRequest> action) {}
@@ -66,12 +65,13 @@ abstract class OnRandomDay extends OnEventfulDay {
                 openAny();
             }
             for (DayPullRequest pull : open) {
-                if (turn >= pull.restsUntil && !recover(pull) && !leadToSoak(pull) && random.nextInt(3) > 0) {
+                if (turn >= pull.restsUntil && !recover(pull) && !hurry(pull) && random.nextInt(3) > 0) {
                     move(pull);
                 }
             }
-            if (!applyRuns().isEmpty() && random.nextInt(10) == 0) {
-                losePod(any(applyRuns()));
+            List<RunRequest> applies = applyRuns().stream().filter(run -> !isCalm(run)).toList();
+            if (!applies.isEmpty() && random.nextInt(10) == 0) {
+                losePod(any(applies));
             } else if (random.nextInt(30) == 0) {
                 restart();
             }
@@ -79,7 +79,7 @@ abstract class OnRandomDay extends OnEventfulDay {
         }
         stacks.playing = run -> true;
         whileApplying = pull -> {
-            if (!pull.emergency && random.nextInt(4) == 0) {
+            if (!pull.emergency && !leadsToSoak(pull) && random.nextInt(4) == 0) {
                 takeBack(pull);
             }
         };
@@ -87,10 +87,22 @@ abstract class OnRandomDay extends OnEventfulDay {
 
     /** Chooses the turn in which an apply pod starts, and whether its engine fails. */
     private int start(RunRequest run) {
-        if (!run.change().name.startsWith("take-in") && random.nextInt(5) == 0) {
+        if (isCalm(run)) {
+            return turn;
+        }
+        if (random.nextInt(4) == 0) {
             doomed.add(PendingRuns.job(run));
         }
         return turn + random.nextInt(3);
+    }
+
+    /** Nothing goes wrong with a take-in, or on the way to a soak. */
+    private boolean isCalm(RunRequest run) {
+        return revisionOf(changeOf(run)).map(this::pullOf).map(this::leadsToSoak).orElse(true);
+    }
+
+    private boolean leadsToSoak(DayPullRequest pull) {
+        return events.contains(Event.SOAKS) && pull.hurried && pull.equals(pulls.getFirst());
     }
 
     /** The events that are not about one pull request. */
@@ -109,65 +121,56 @@ abstract class OnRandomDay extends OnEventfulDay {
         }
     }
 
+    /** With a soak, the first emergency meets a shared edit that staging has and production lacks. */
     private void onCall() throws Exception {
         String stack = busiestStack();
-        List<DayPullRequest> earlier = pulls.stream().filter(it -> it.emergency).toList();
-        // With a soak, the first emergency often meets a shared edit that staging has and production lacks.
-        boolean due = earlier.isEmpty()
-                ? !events.contains(Event.SOAKS) || (!pulls.isEmpty() && pulls.getFirst().claimed) || turn > TURNS / 2
-                : earlier.size() == 1 && random.nextInt(5) == 0;
+        long earlier = pulls.stream().filter(it -> it.emergency).count();
+        boolean due = earlier == 0
+                ? !events.contains(Event.SOAKS) || (!pulls.isEmpty() && isHalfApplied(pulls.getFirst()))
+                : earlier == 1 && random.nextInt(12) == 0;
+        if (!due || !isIdle(stack)) {
+            return;
+        }
         int start = turn;
-        if (due) {
-            while (!open().stream().allMatch(this::isQuiet) && turn < start + 2) {
-                work();
-            }
-            if (isIdle(stack)) {
-                emergency(
-                        stack,
-                        random.nextInt(3) == 0 ? addFile(stack) : set(file(stack), random.nextInt(RESOURCES - 1)));
-                earlier = List.of();
-                spent += turn - start;
-                // Others have changes too, and people often get to the emergency's pull request later.
-                pulls.getLast().restsUntil = turn + random.nextInt(16);
-            }
-        }
-        for (DayPullRequest pull : earlier) {
-            if (isOpen(pull)
-                    && !paused.contains(stack)
-                    && waitsForTakeIn()
-                    && random.nextInt(2) == 0
-                    && resumed.add(pull)) {
-                resume(stack);
-            }
+        emergency(stack, random.nextInt(3) == 0 ? addFile(stack) : set(file(stack), random.nextInt(RESOURCES - 1)));
+        spent += turn - start;
+        // People get to the emergency's pull request later, and to another change of that stack at once.
+        pulls.getLast().restsUntil = turn + 8 + random.nextInt(8);
+        if (earlier == 0) {
+            open(anyAuthor(), addFile(stack)).hurried = true;
         }
     }
 
-    private boolean waitsForTakeIn() {
-        return changes.stream()
-                .anyMatch(it -> it.getStatus().waiting != null
-                        && it.getStatus().waiting.reason.equals("TakeIn"));
-    }
-
-    /** On a day with soaks, the first pull request is mostly approved, and then rejected for production. Returns whether people acted. */
-    private boolean leadToSoak(DayPullRequest pull) throws IOException {
-        if (!events.contains(Event.SOAKS)
-                || pull != pulls.getFirst()
-                || !pull.asksForApproval()
-                || !pull.isCounted()
-                || !isQuiet(pull)
-                || random.nextInt(5) == 0) {
-            return false;
+    /** People hurry a pull request on. Returns false if they treat it like any other. */
+    boolean hurry(DayPullRequest pull) throws Exception {
+        pull.hurried &= !pull.has(Phase.Rejected) && !pull.has(Phase.Refused) && !pull.has(Phase.Failed);
+        if (!pull.hurried || !pull.isCounted() || !isQuiet(pull)) {
+            return pull.hurried;
         }
-        if (!pull.claimed) {
+        if (pull.any(it -> it.waiting != null && it.waiting.reason.equals("TakeIn"))) {
+            pull.hurried = random.nextInt(4) > 0 && paused.isEmpty();
+            if (pull.hurried) {
+                resume(busiestStack());
+                pull.touched = turn;
+            }
+        } else if (pull.asksForApproval() && isHalfApplied(pull)) {
+            rejectForProduction(pull);
+        } else if (pull.asksForApproval()) {
             decide(any(APPROVERS), pull, APPROVE);
-        } else if (!oracle.wasRejected(pull.number())) {
-            reject(pull);
-            pull.restsUntil = turn + 14;
-            open(random.nextBoolean() ? agent() : Optional.empty(), addFile(PRODUCTION));
-        } else {
-            return false;
         }
         return true;
+    }
+
+    /** The edit is on the base branch already, and somebody opens another change for production. */
+    private void rejectForProduction(DayPullRequest followUp) throws IOException {
+        reject(followUp);
+        followUp.hurried = false;
+        followUp.restsUntil = turn + 12;
+        open(anyAuthor(), addFile(PRODUCTION)).hurried = true;
+    }
+
+    private Optional<String> anyAuthor() {
+        return random.nextBoolean() ? agent() : Optional.empty();
     }
 
     <T> T any(List<T> all) {
@@ -200,8 +203,12 @@ abstract class OnRandomDay extends OnEventfulDay {
     }
 
     private void openAny() throws IOException {
-        Optional<String> author = random.nextBoolean() ? agent() : Optional.empty();
-        switch (events.contains(Event.SOAKS) && pulls.isEmpty() ? 0 : random.nextInt(16)) {
+        Optional<String> author = anyAuthor();
+        if (pulls.isEmpty()) {
+            open(author, events.contains(Event.SOAKS) ? set(MODULE, random.nextInt(RESOURCES)) : anyEdit(busiestStack())).hurried = true;
+            return;
+        }
+        switch (random.nextInt(16)) {
             case 0 -> open(author, set(MODULE, random.nextInt(RESOURCES)));
             case 1 -> open(author, anyEdit("app"), set(file("network"), 0));
             default -> open(author, anyEdit(anyStack()));
@@ -331,7 +338,10 @@ abstract class OnRandomDay extends OnEventfulDay {
 
     /** Happens while the pull request is applied. The roles notice it at once, or together with the outcome. */
     private void interfere(DayPullRequest pull) throws IOException {
-        switch (pull.emergency ? 1 + random.nextInt(2) * 6 : random.nextInt(8)) {
+        if (pull.emergency || leadsToSoak(pull)) {
+            return;
+        }
+        switch (random.nextInt(8)) {
             case 0 -> amend(pull, "extended during the apply", addFile(firstStack(pull)));
             case 1 -> click(anyReviewer(pull), pull, REJECT);
             case 2 -> sign(any(SIGNERS), pull, pull.last(), pull.parts, REJECT);
