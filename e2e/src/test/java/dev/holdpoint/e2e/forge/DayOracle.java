@@ -123,7 +123,7 @@ final class DayOracle {
                     && no.pullRequest() != apply.pullRequest()
                     && turns.get(i) <= apply.release().turn() - NOTICE
                     && no.revision().edits().stream().anyMatch(arrived)
-                    && !isWithdrawn(no, later)
+                    && !isWithdrawn(no, later.stream().filter(it -> mayConcern(it, no, said, arrived)).toList())
                     && later.stream()
                             .map(Word::revision)
                             .filter(it -> it.equals(apply.revision())
@@ -133,6 +133,13 @@ final class DayOracle {
             }
         }
         return against;
+    }
+
+    /** On an unrelated pull request that the person has rejected too, their withdrawal is about that rejection. */
+    private static boolean mayConcern(Word word, Word no, List<Word> said, Predicate<DayEdit> arrived) {
+        return word.pullRequest() == no.pullRequest()
+                || word.revision().edits().stream().anyMatch(arrived)
+                || said.stream().noneMatch(it -> it.decision() == Decision.REJECT && it.person().equals(no.person()) && it.pullRequest() == word.pullRequest());
     }
 
     private List<Word> wordsOn(long pullRequest) {
@@ -227,4 +234,6 @@ final class DayOracle {
     Map<String, String> files() {
         return Map.copyOf(files);
     }
+
+
 }

@@ -156,9 +156,15 @@ abstract class OnRandomDay extends OnEventfulDay {
         } else if (pull.asksForApproval() && isHalfApplied(pull)) {
             rejectForProduction(pull);
         } else if (pull.asksForApproval()) {
-            decide(any(APPROVERS), pull, APPROVE);
+            decide(nextApprover(pull), pull, APPROVE);
         }
         return true;
+    }
+
+    /** A plan of tier high needs a second person. */
+    private String nextApprover(DayPullRequest pull) {
+        List<String> silent = APPROVERS.stream().filter(it -> !oracle.approvedLast(it, pull.last())).toList();
+        return any(silent.isEmpty() ? SIGNERS : silent);
     }
 
     /** The edit is on the base branch already, and somebody opens another change for production. */
@@ -399,6 +405,7 @@ abstract class OnRandomDay extends OnEventfulDay {
             } else {
                 tell(pull, "ada comments /holdpoint plan");
                 hosted.comment("ada", pull.number(), "/holdpoint plan");
+                pull.restsUntil = turn + 3;
             }
             return true;
         }
