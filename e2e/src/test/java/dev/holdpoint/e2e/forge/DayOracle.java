@@ -123,7 +123,11 @@ final class DayOracle {
                     && no.pullRequest() != apply.pullRequest()
                     && turns.get(i) <= apply.release().turn() - NOTICE
                     && no.revision().edits().stream().anyMatch(arrived)
-                    && !isWithdrawn(no, later.stream().filter(it -> mayConcern(it, no, said, arrived)).toList())
+                    && !isWithdrawn(
+                            no,
+                            later.stream()
+                                    .filter(it -> mayConcern(it, no, said, arrived))
+                                    .toList())
                     && later.stream()
                             .map(Word::revision)
                             .filter(it -> it.equals(apply.revision())
@@ -139,7 +143,10 @@ final class DayOracle {
     private static boolean mayConcern(Word word, Word no, List<Word> said, Predicate<DayEdit> arrived) {
         return word.pullRequest() == no.pullRequest()
                 || word.revision().edits().stream().anyMatch(arrived)
-                || said.stream().noneMatch(it -> it.decision() == Decision.REJECT && it.person().equals(no.person()) && it.pullRequest() == word.pullRequest());
+                || said.stream()
+                        .noneMatch(it -> it.decision() == Decision.REJECT
+                                && it.person().equals(no.person())
+                                && it.pullRequest() == word.pullRequest());
     }
 
     private List<Word> wordsOn(long pullRequest) {
@@ -234,6 +241,4 @@ final class DayOracle {
     Map<String, String> files() {
         return Map.copyOf(files);
     }
-
-
 }

@@ -189,7 +189,8 @@ abstract class OnEventfulDay extends OnBusyDay {
     /** Without a backend, Holdpoint cannot notice an outside apply. On-call must see to it that no other apply is due. */
     boolean isIdle(String stack) {
         return !paused.contains(stack)
-                && open().stream().allMatch(it -> isQuiet(it) || stacksOf(it.last()).noneMatch(stack::equals))
+                && open().stream()
+                        .allMatch(it -> isQuiet(it) || stacksOf(it.last()).noneMatch(stack::equals))
                 && changes.stream()
                         .filter(it -> it.getSpec().stacks.contains(stack))
                         .map(InfrastructureChange::getStatus)

@@ -41,8 +41,6 @@ abstract class OnRandomDay extends OnEventfulDay {
     /** The turns of the morning in which everybody waited for a take-in. */
     private int spent;
 
-    
-
     /** Something that people can do to an open pull request. */
     private record Move(int weight, Predicate<DayPullRequest> possible, ThrowingConsumer<DayPullRequest> action) {}
 
@@ -69,7 +67,8 @@ abstract class OnRandomDay extends OnEventfulDay {
                     move(pull);
                 }
             }
-            List<RunRequest> applies = applyRuns().stream().filter(run -> !isCalm(run)).toList();
+            List<RunRequest> applies =
+                    applyRuns().stream().filter(run -> !isCalm(run)).toList();
             if (!applies.isEmpty() && random.nextInt(10) == 0) {
                 losePod(any(applies));
             } else if (random.nextInt(30) == 0) {
@@ -98,7 +97,10 @@ abstract class OnRandomDay extends OnEventfulDay {
 
     /** Nothing goes wrong with a take-in, or on the way to a soak. */
     private boolean isCalm(RunRequest run) {
-        return revisionOf(changeOf(run)).map(this::pullOf).map(this::leadsToSoak).orElse(true);
+        return revisionOf(changeOf(run))
+                .map(this::pullOf)
+                .map(this::leadsToSoak)
+                .orElse(true);
     }
 
     private boolean leadsToSoak(DayPullRequest pull) {
@@ -163,7 +165,9 @@ abstract class OnRandomDay extends OnEventfulDay {
 
     /** A plan of tier high needs a second person. */
     private String nextApprover(DayPullRequest pull) {
-        List<String> silent = APPROVERS.stream().filter(it -> !oracle.approvedLast(it, pull.last())).toList();
+        List<String> silent = APPROVERS.stream()
+                .filter(it -> !oracle.approvedLast(it, pull.last()))
+                .toList();
         return any(silent.isEmpty() ? SIGNERS : silent);
     }
 
@@ -211,7 +215,12 @@ abstract class OnRandomDay extends OnEventfulDay {
     private void openAny() throws IOException {
         Optional<String> author = anyAuthor();
         if (pulls.isEmpty()) {
-            open(author, events.contains(Event.SOAKS) ? set(MODULE, random.nextInt(RESOURCES)) : anyEdit(busiestStack())).hurried = true;
+            open(
+                            author,
+                            events.contains(Event.SOAKS)
+                                    ? set(MODULE, random.nextInt(RESOURCES))
+                                    : anyEdit(busiestStack()))
+                    .hurried = true;
             return;
         }
         switch (random.nextInt(16)) {

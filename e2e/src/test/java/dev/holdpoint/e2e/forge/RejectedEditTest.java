@@ -410,7 +410,6 @@ class RejectedEditTest extends OnStaging {
                 .filter(it -> Stream.of(texts).allMatch(it::contains))
                 .findFirst();
         stacks.workUntil("a comment with " + List.of(texts), () -> found.get().isPresent());
-        System.err.println("@@@" + found.get().orElseThrow().replaceFirst("(?s)<!-- holdpoint:review.*", ""));
         return found.get().orElseThrow();
     }
 

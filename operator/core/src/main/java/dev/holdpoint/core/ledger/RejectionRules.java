@@ -11,7 +11,9 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Rejection.Effect;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -36,6 +38,9 @@ public final class RejectionRules {
     private final Supplier<PlannedResources> resources;
     private final EditSearch search;
     private final Roster roster;
+
+    /** By the position of the rejection. */
+    private final Map<Integer, EditSearch.Found> searched = new HashMap<>();
 
     /**
      * @param current has a scope
@@ -211,8 +216,12 @@ public final class RejectionRules {
                         .noneMatch(order -> rejections.isLiftedFor(one, order) && rejections.isMerged(order));
     }
 
-    /** A follow-up's own commit lacks the edits that were merged with other stacks, so their commits belong to the rejected edit. */
     private EditSearch.Found find(RecordedDecision one) {
+        return searched.computeIfAbsent(one.index(), any -> search(one));
+    }
+
+    /** A follow-up's own commit lacks the edits that were merged with other stacks, so their commits belong to the rejected edit. */
+    private EditSearch.Found search(RecordedDecision one) {
         RejectedEdit edit = one.poll().scope().map(RoundScope::edit).orElse(RejectedEdit.NONE);
         Stream<String> merged = rejections.ordersOf(one).stream()
                 .map(order -> order.template().subject().changeCommit());

@@ -4,6 +4,7 @@ import dev.holdpoint.core.approval.FileEditDigest;
 import dev.holdpoint.core.approval.FileLines;
 import dev.holdpoint.core.approval.RejectedEdit;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.flow.LazyFact;
 import dev.holdpoint.core.ledger.EditSearch;
 import dev.holdpoint.ports.change.ChangeOperation;
 import dev.holdpoint.ports.change.ChangeOrigin;
@@ -75,15 +76,15 @@ public record BaseEdits(ChangeContext context, String commit) implements EditSea
     }
 
     private Found search(String base, Optional<String> applied, List<FileEditDigest> files, List<String> commits) {
-        Predicate<String> input = inputs(base, applied.orElse(base));
+        // Most rejected edits never reach the base branch, so the stack is parsed only for a file that has changed
+        // there.
+        Predicate<String> input = changedSince(applied, base).and(inputs(base, applied.orElse(base)));
         List<FileEditDigest> edits = Stream.concat(
                         files.stream().filter(file -> input.test(file.path())),
                         commits.stream()
                                 .flatMap(
                                         it -> parent(it).stream().flatMap(parent -> edits(parent, it, input).stream())))
                 .distinct()
-                .filter(file -> applied.filter(it -> lines(it, file.path()).equals(lines(base, file.path())))
-                        .isEmpty())
                 .toList();
         if (edits.isEmpty()) {
             return Found.NOWHERE;
@@ -145,13 +146,20 @@ public record BaseEdits(ChangeContext context, String commit) implements EditSea
                 .toList();
     }
 
+    private Predicate<String> changedSince(Optional<String> applied, String base) {
+        return applied.map(it -> git().touched(it, base).keySet())
+                .filter(paths -> paths.size() <= Repository.MAX_TOUCHED)
+                .<Predicate<String>>map(paths -> paths::contains)
+                .orElse(path -> true);
+    }
+
     /** Whether the stack uses a path at either commit. */
     private Predicate<String> inputs(String one, String other) {
-        List<InputHistory> both = Stream.of(one, other)
+        LazyFact<List<InputHistory>> both = new LazyFact<>(() -> Stream.of(one, other)
                 .distinct()
                 .map(it -> new InputHistory(git(), context.settings().stack().getSpec(), it))
-                .toList();
-        return path -> both.stream().anyMatch(it -> it.isAffectedBy(Set.of(path)));
+                .toList());
+        return path -> both.get().stream().anyMatch(it -> it.isAffectedBy(Set.of(path)));
     }
 
     /** The last apply may be newer than the base commit of an outdated round. */
