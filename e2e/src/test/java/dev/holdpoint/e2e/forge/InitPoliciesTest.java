@@ -294,7 +294,7 @@ class InitPoliciesTest {
                 .isEmpty();
 
         push(Map.of("zone/main.tf", PROVIDER + "resource \"aws_sns_topic\" \"zone\" {}\n"));
-        initAndApply("--aws-account", LATER);
+        assertThat(initAndApply("--aws-account", LATER)).contains("has no emergency role");
         assertThat(aws.roles()).contains(role(LATER, "zone-plan"), role(LATER, "zone-apply"));
         assertThat(aws.whoMay("s3:GetObject", object("otter-states/mail", open), PLAIN))
                 .noneMatch(role -> role.contains("zone"));

@@ -39,8 +39,8 @@ public final class WriteBackArguments {
         return written.keySet().stream().anyMatch(name -> name.matches("(state|lock)_tags(\\..*)?"));
     }
 
-    /** The same for each state of a checkout, by its address. */
-    public static Map<String, Map<String, String>> in(Path checkout) {
+    /** All backend arguments of each state of a checkout, by its address. */
+    public static Map<String, Map<String, String>> in(Path checkout, Map<String, String> unitEnvironment) {
         Map<String, Map<String, String>> found = new HashMap<>();
         try {
             Adoption.preview(
@@ -55,7 +55,7 @@ public final class WriteBackArguments {
                             Optional.empty(),
                             LocalValues.NONE,
                             false,
-                            Map.of()),
+                            unitEnvironment),
                     // A preview writes nothing, and only looks for the names of earlier stacks there.
                     checkout,
                     List.of(),

@@ -9,16 +9,19 @@ import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.doctor.SettingsProblem;
+import dev.holdpoint.cli.folder.StateUse;
 import dev.holdpoint.cli.folder.TeamRoles;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.kubernetes.storage.StateClient;
 import dev.holdpoint.ports.run.Installation;
+import dev.holdpoint.ports.state.StateBackend;
 import dev.holdpoint.review.text.Sentences;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -37,6 +40,18 @@ record ClusterStack(KubernetesClient client, String name, Duration limit) {
 
     List<InfrastructureStack> allStacks() {
         return ClusterObjects.all(client, InfrastructureStack.class);
+    }
+
+    /** The {@code terragrunt.env} of the stack that observes or writes back this state. */
+    Map<String, String> unitEnvironment(StateBackend state) {
+        return allStacks().stream()
+                .map(InfrastructureStack::getSpec)
+                .filter(it -> it.terragrunt != null && it.terragrunt.env != null)
+                .filter(it -> StateUse.of(it)
+                        .filter(use -> state.address().equals("s3 " + use.path()))
+                        .isPresent())
+                .flatMap(it -> it.terragrunt.env.stream())
+                .collect(Collectors.toMap(it -> it.name, it -> it.value, (first, second) -> first));
     }
 
     ChangeRepository repository() {

@@ -215,7 +215,7 @@ public final class CutoverCommand extends CliCommand {
 
         @Override
         public Map<String, String> written(StateBackend observed) {
-            return writeBack.written(observed, this::checkout);
+            return writeBack.written(observed, this::checkout, () -> stack.unitEnvironment(observed));
         }
 
         @Override

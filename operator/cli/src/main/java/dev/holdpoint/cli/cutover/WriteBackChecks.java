@@ -29,6 +29,7 @@ record WriteBackChecks(StackFile file, Workplace user) {
 
     private List<Finding> of(S3Backend backend) {
         List<Finding> all = new ArrayList<>(attestor(backend));
+        onCall(backend).ifPresent(all::add);
         try {
             all.add(
                     user.logins().objects().read(backend).isPresent()
@@ -95,6 +96,19 @@ record WriteBackChecks(StackFile file, Workplace user) {
                 "unless it has an identity already" + PAGE + ", run: "
                         + WriteBackFiles.signInStep(first.account().orElse("ACCOUNT"), backend)));
         return all;
+    }
+
+    /** On-call uses a state as the emergency role of its account. */
+    private Optional<Finding> onCall(S3Backend backend) {
+        AwsAccounts accounts = RoleModules.of(file.folder(), user.engine()).accounts();
+        return backend.role()
+                .flatMap(StateAccount::ofRole)
+                .flatMap(accounts::in)
+                .filter(module ->
+                        !module.hasEmergencyRole() && accounts.all().stream().anyMatch(AwsModule::hasEmergencyRole))
+                .map(module -> Finding.warning(
+                        module.root() + " has no emergency role, so on-call could not use the state",
+                        "run `holdpoint init` again with --emergency-role, and apply that module"));
     }
 
     /** For a state in another account than the attestor's, when the folder has no module that could create a role there. */

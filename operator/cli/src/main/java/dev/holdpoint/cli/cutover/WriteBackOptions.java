@@ -11,6 +11,7 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.backend.S3Backend;
 import dev.holdpoint.ports.state.StateBackend;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -43,7 +44,10 @@ final class WriteBackOptions {
                     "for write-back, a role of your own that the attestor assumes, or none (default: holdpoint-backend of the state's account, if one is needed)")
     private String role;
 
-    private Map<String, Map<String, String>> inRepository;
+    /** The backends of the checkout, for each set of Terragrunt's variables that it was read with. */
+    private final Map<Map<String, String>, Map<String, Map<String, String>>> inRepository = new HashMap<>();
+
+    private final Map<String, Map<String, String>> found = new HashMap<>();
 
     void check() {
         if (role != null && !role.equals(NO_ROLE) && !role.matches(AwsProfile.ROLE)) {
@@ -56,12 +60,15 @@ final class WriteBackOptions {
         return Optional.ofNullable(role);
     }
 
-    /** All arguments of the backend block in the checkout. */
-    Map<String, String> written(StateBackend observed, Supplier<Path> checkout) {
-        if (inRepository == null) {
-            inRepository = WriteBackArguments.in(checkout.get());
-        }
-        return inRepository.getOrDefault(observed.address(), Map.of());
+    /** All arguments of the backend block in the checkout. A Terragrunt unit may need its stack's variables for its address. */
+    Map<String, String> written(
+            StateBackend observed, Supplier<Path> checkout, Supplier<Map<String, String>> unitEnvironment) {
+        return found.computeIfAbsent(
+                observed.address(),
+                address -> inRepository
+                        .computeIfAbsent(
+                                unitEnvironment.get(), variables -> WriteBackArguments.in(checkout.get(), variables))
+                        .getOrDefault(address, Map.of()));
     }
 
     /** A login in {@code --backend-config} replaces that of the block. */

@@ -42,6 +42,10 @@ public record AwsModule(Path root) {
                 .map(found -> found.group(1));
     }
 
+    public boolean hasEmergencyRole() {
+        return Files.exists(root.resolve("emergency.tf"));
+    }
+
     public Path stackFile(String stack) {
         return root.resolve("stack-" + stack + ".tf");
     }

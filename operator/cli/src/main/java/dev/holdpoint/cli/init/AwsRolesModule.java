@@ -289,6 +289,12 @@ final class AwsRolesModule {
 
     List<String> warnings() {
         List<String> warnings = new ArrayList<>(notes);
+        if (context.options().emergencyRole == null
+                && AwsModule.all(folder).stream().anyMatch(AwsModule::hasEmergencyRole)
+                && !modules.values().stream().map(AwsModule::new).allMatch(AwsModule::hasEmergencyRole)) {
+            warnings.add(
+                    "An account of these stacks has no emergency role, which on-call needs in each. Pass --emergency-role.");
+        }
         if (!modules.isEmpty()) {
             warnings.add((observe || arns.stream().noneMatch(arn -> arn.endsWith("-apply"))
                             ? "A new plan role can read most of the account, including its secrets. You can narrow it in "
