@@ -16,17 +16,20 @@ ROOT = DOCS.parent
 CODE = r"(?ms:^[ >]*(?P<fence>`{3,}).*?^[ >]*(?P=fence)$)|`[^`\n]*`"
 LINK = re.compile(CODE + r"|\[(?P<text>[^\[\]\n]+)\]\((?P<path>[^)#:\s]+)(?P<anchor>#[^)]*)?\)")
 ALERT = re.compile(r"^([> ]+)\[!(\w+)\]\n(.*)", re.MULTILINE)
+HEADING = re.compile(r"##(?P<level>#*) (?P<title>.+)")
 LIST_MARKER = re.compile(r"(\d+\.|-) ")
 
 
 def index():
-    """Returns the title and the file of each page, by section of docs/README.md."""
-    sections = {}
-    for section in (DOCS / "README.md").read_text(encoding="utf-8").split("\n## ")[1:]:
-        heading, _, body = section.partition("\n")
-        links = [link for link in LINK.finditer(body) if link["path"]]
-        sections[heading] = [(link["text"], (DOCS / link["path"]).resolve()) for link in links]
-    return sections
+    """Returns the headings above each page of docs/README.md, its title and its file."""
+    pages, headings = [], []
+    for line in (DOCS / "README.md").read_text(encoding="utf-8").splitlines():
+        if heading := HEADING.match(line):
+            headings = headings[: len(heading["level"])] + [heading["title"]]
+        elif LIST_MARKER.match(line):
+            link = LINK.search(line)
+            pages.append((headings, link["text"], (DOCS / link["path"]).resolve()))
+    return pages
 
 
 def site_path(file):
@@ -37,16 +40,20 @@ def site_path(file):
 
 def on_config(config):
     config.nav = [{"Home": "README.md"}]
-    for heading, pages in index().items():
-        config.nav.append({heading: [{title: site_path(file)} for title, file in pages]})
+    for headings, title, file in index():
+        section = config.nav
+        for heading in headings:
+            if not section or heading not in section[-1]:
+                section.append({heading: []})
+            section = section[-1][heading]
+        section.append({title: site_path(file)})
 
 
 def on_files(files, config):
     """Adds the pages of the index that are outside docs/, such as the changelog."""
-    for pages in index().values():
-        for _, file in pages:
-            if not file.is_relative_to(DOCS):
-                files.append(File.generated(config, site_path(file), abs_src_path=str(file)))
+    for _, _, file in index():
+        if not file.is_relative_to(DOCS):
+            files.append(File.generated(config, site_path(file), abs_src_path=str(file)))
 
 
 def on_page_markdown(markdown, page, config, files):

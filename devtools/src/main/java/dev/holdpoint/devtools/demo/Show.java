@@ -13,7 +13,7 @@ public final class Show {
     private static final String INTRODUCTION = """
             # Demo
 
-            This is a recording of [`./holdpoint demo`](getting-started.md#run-the-demo), on a local cluster with Gitea, PostgreSQL and MinIO.
+            This is a recording of [`./holdpoint demo`](try-it.md#run-the-demo), on a local cluster with Gitea, PostgreSQL and MinIO.
 
             Ada, Ben and Cleo are the team. The prompt of each command names who runs it. A line with ✓ is a result that the demo checked. `--verbose` prints the lines that are left out here.
             """;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The table that a security engineer reads is what is played. */
 class TableTest {
-    private static final Path REPORT = AttackTable.ROOT.resolve("docs/develop/attack-suite.md");
+    private static final Path REPORT = AttackTable.ROOT.resolve("e2e/attack-suite.md");
     private static final int PROMISED = 150;
 
     @Test
@@ -81,8 +81,8 @@ class TableTest {
                 `--full` removes every policy and every condition in turn, sends the requests of a legitimate change after each
                 attack, and also tests the static profile on %s and the API profile on %s.
 
-                [Admission policies](../security/admission-policies.md#denials) explains the denials, and [e2e/attacks](../../e2e/attacks/README.md) the identities.
-                The [security model](../security/security-model.md#what-it-does-not-stop) lists what admission cannot see.
+                [Admission policies](../docs/security/admission-policies.md#denials) explains the denials, and [e2e/attacks](attacks/README.md) the identities.
+                The [security model](../docs/security/security-model.md#what-it-does-not-stop) lists what admission cannot see.
                 """.formatted(
                         AttackTable.attacks().size(),
                         AttackTable.honest().size(),

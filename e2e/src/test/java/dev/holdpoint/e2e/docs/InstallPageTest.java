@@ -232,7 +232,7 @@ class InstallPageTest {
     private void upgrade() {
         terminal.type(
                 installer,
-                DocPage.of(bare.root(), "docs/install/install.md")
+                DocPage.of(bare.root(), "docs/install/change-the-installation.md")
                         .block("helm upgrade")
                         .replace("NEW@sha256:…", NEXT)
                         .replace("OLD@sha256:…", FIRST));

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Argo CD installs and upgrades Holdpoint, with the commands and the Application of docs/install/install.md. */
+/** Argo CD installs and upgrades Holdpoint, with the commands and the Application of docs/install/argo-cd-and-flux.md. */
 class ArgoCdJourneyTest extends OnSoloInstallation {
-    private final DocPage page = DocPage.of(ROOT, "docs/install/install.md");
+    private final DocPage page = DocPage.of(ROOT, "docs/install/argo-cd-and-flux.md");
     private ArgoCd argo;
 
     @Test

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** What docs/install/install.md says about Helm, word for word, on an API server where nothing was before. */
+/** What the manual says about Helm, word for word, on an API server where nothing was before. */
 class HelmInstallTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int ROLES = 4;
@@ -264,7 +264,7 @@ class HelmInstallTest {
                 .getAllowed();
     }
 
-    /** Helm writes the rules after the Deployments, so the first new pods are refused: docs/install/install.md. */
+    /** Helm writes the rules after the Deployments, so the first new pods are refused: docs/install/change-the-installation.md. */
     private void podsArrive(String digest) {
         Wait.until("each role has a pod of the new image, though nobody did anything", Duration.ofMinutes(2), () -> {
             String images = admin.run(

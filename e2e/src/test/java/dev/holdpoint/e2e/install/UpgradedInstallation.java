@@ -139,14 +139,14 @@ public final class UpgradedInstallation {
         installer.apply(policy);
     }
 
-    /** Types the commands of docs/install/install.md. */
+    /** Types the commands of docs/install/change-the-installation.md. */
     public void upgrade() {
         admin.applyKustomization(site.root().resolve("manifests/installer"));
         Terminal terminal = Terminal.in(folder, cluster.kubectl(), helm);
         terminal.type(admin.kubeconfig(), "cp -R '%1$s/charts' '%1$s/manifests' .".formatted(site.root()));
         terminal.type(
                 installer.kubeconfig(),
-                DocPage.of(site.root(), "docs/install/install.md")
+                DocPage.of(site.root(), "docs/install/change-the-installation.md")
                         .block("helm upgrade")
                         .replace("NEW@sha256:…", newImage)
                         .replace("OLD@sha256:…", oldImage));

@@ -29,7 +29,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A second stack gets its existing state, with no other permissions than those in docs/operate/state.md. */
+/** A second stack gets its existing state, with no other permissions than those in docs/reference/state-roles.md. */
 @AtThePlace
 final class StateImportOnClusterTest {
     private static final String STACK = "legacy";
@@ -114,7 +114,7 @@ final class StateImportOnClusterTest {
                     .resourceList(Files.readString(ROOT.resolve("manifests/stack/stack.yaml"))
                             .replace("${stack}", STACK))
                     .create();
-            DocPage page = DocPage.of(ROOT, "docs/operate/state.md");
+            DocPage page = DocPage.of(ROOT, "docs/reference/state-roles.md");
             installer.resourceList(page.block("name: state-import")).create();
             installer.resourceList(page.block("name: state-read")).create();
         }

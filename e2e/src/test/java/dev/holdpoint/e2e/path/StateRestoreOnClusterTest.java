@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A person restores an encrypted state and then undoes that, without the key and with no other permissions than those in
- * docs/operate/state-versions.md.
+ * docs/reference/state-roles.md.
  */
 @AtThePlace
 final class StateRestoreOnClusterTest {
@@ -79,7 +79,7 @@ final class StateRestoreOnClusterTest {
                 .withConfig(Config.fromKubeconfig(
                         place.cluster().kubeconfig(Release.INSTALLER).toFile()))
                 .build()) {
-            DocPage page = DocPage.of(Path.of(System.getProperty("holdpoint.root")), "docs/operate/state-versions.md");
+            DocPage page = DocPage.of(Path.of(System.getProperty("holdpoint.root")), "docs/reference/state-roles.md");
             installer.resourceList(page.block("name: state-restore")).create();
         }
         ApproverRoster roster =

@@ -98,7 +98,7 @@ class PermissionsTest {
                 <!-- Generated. After a change of manifests/base/rbac.yaml: mvn -pl e2e -am test -Dtest=PermissionsTest -Dholdpoint.write -->
 
                 As the API server of a fresh installation answers when each of them asks (`SelfSubjectRulesReview`). This is the first
-                line; the one that counts are the [admission rules](../develop/attack-suite.md), which hold even when all of these are cluster-admin.
+                line; the one that counts are the [admission rules](../security/admission-policies.md), which hold even when all of these are cluster-admin.
                 """);
         identities(test)
                 .forEach((name, client) -> text.append("\n## ")

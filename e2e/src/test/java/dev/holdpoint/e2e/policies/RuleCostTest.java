@@ -30,7 +30,7 @@ class RuleCostTest {
     private static final Path ROOT =
             Path.of(System.getProperty("holdpoint.root", "..")).toAbsolutePath().normalize();
 
-    private static final Path TABLE = ROOT.resolve("docs/develop/crd-validation-cost.md");
+    private static final Path TABLE = ROOT.resolve("e2e/crd-validation-cost.md");
     private static final YAMLMapper YAML = new YAMLMapper();
     private static final String RULES = "x-kubernetes-validations";
     private static final Pattern FACTOR =

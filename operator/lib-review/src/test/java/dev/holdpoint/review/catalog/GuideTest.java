@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 
-/** {@code CONTRIBUTING.md} tells of each field that a type may have, and its examples stand in the catalog. */
+/** The {@code README.md} of the catalog tells of each field that a type may have, and its examples stand in the catalog. */
 class GuideTest {
     private static final int FIELDS = 30;
 
@@ -29,7 +29,7 @@ class GuideTest {
     private static final Pattern FIELD = Pattern.compile("`([a-z]+)");
 
     private static List<MatchResult> rows() throws IOException {
-        Path guide = Path.of(System.getProperty("holdpoint.root"), "CONTRIBUTING.md");
+        Path guide = EditorSchema.CATALOG.resolve("README.md");
         return ROW.matcher(Files.readString(guide)).results().toList();
     }
 
