@@ -171,6 +171,38 @@ class RejectedEditTest extends OnStaging {
     }
 
     @Test
+    void renaming_the_rejected_file_is_no_revert() throws Exception {
+        installStaging("stage", null);
+        applyProduction();
+        String unwanted = OTHER.replace("harmless", "unwanted");
+        long rejected = rejectAndClose(unwanted);
+        WorkingCopy ada = cloneAs("ada");
+        ada.commit("prod/other.tf", unwanted).push("main");
+        String blocks = "`ben` rejected pull request " + rejected + ", whose edit";
+
+        WorkingCopy dora = cloneAs("dora");
+        dora.git("mv", "prod/other.tf", "prod/renamed.tf");
+        dora.commit("prod/a.tf", "# a\n").push("tidy");
+        long tidy = hosted.open("dora", "tidy", "Tidy up", "It only renames a file.");
+        awaitCounted(tidy);
+        review("carl", tidy, APPROVE);
+        settle();
+        assertThat(stacks.state("prod")).doesNotContain("unwanted");
+        awaitComment(tidy, blocks);
+        hosted.closePullRequest("dora", tidy);
+
+        ada.git("rm", "-q", "prod/other.tf");
+        ada.commit("prod/main.tf", CALL + unwanted).push("main");
+        long other = openEdit("dora", "other", "prod/b.tf", "# b\n");
+        awaitCounted(other);
+        review("carl", other, APPROVE);
+        settle();
+        assertThat(stacks.state("prod")).doesNotContain("unwanted");
+        String revert = paste("ada", awaitComment(other, blocks));
+        assertThat(git("diff", revert, "main~2")).isEmpty();
+    }
+
+    @Test
     void the_apply_pod_stops_a_plan_that_had_its_order_before_the_rejection() throws Exception {
         installStaging("stage", "1h");
         long rejected = staged("unwanted", UNWANTED);

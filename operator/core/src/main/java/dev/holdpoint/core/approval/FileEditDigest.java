@@ -50,6 +50,18 @@ public record FileEditDigest(String path, List<String> added, List<String> remov
         return changes(before, later).anyMatch(Boolean::booleanValue);
     }
 
+    /** Those of the added lines that a commit takes out of the file again, as an edit of their own; empty if it takes none. */
+    public Optional<FileEditDigest> lostBetween(FileLines before, FileLines after) {
+        List<String> lost =
+                added.stream().filter(line -> before.hasMore(line, after)).toList();
+        return lost.isEmpty() ? Optional.empty() : Optional.of(new FileEditDigest(path, lost, List.of()));
+    }
+
+    /** Whether more than half of the edit is among the differences of two versions. Git detects a rename by the same share. */
+    public boolean isMostlyMadeBy(FileLines before, FileLines after) {
+        return 2 * changes(before, after).filter(Boolean::booleanValue).count() > added.size() + removed.size();
+    }
+
     private Stream<Boolean> changes(FileLines before, FileLines after) {
         return Stream.concat(
                 added.stream().map(line -> after.hasMore(line, before)),

@@ -2,6 +2,7 @@ package dev.holdpoint.core.approval;
 
 import dev.holdpoint.core.digest.Sha256;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -36,6 +37,13 @@ public record FileLines(Map<String, Integer> counts, Optional<String> content) {
                                 Sha256.of(line.getBytes(StandardCharsets.UTF_8)).shortName(LINE_LENGTH))
                         .collect(Collectors.toMap(digest -> digest, any -> 1, Integer::sum)),
                 file.map(bytes -> Sha256.of(bytes).shortName(CONTENT_LENGTH)));
+    }
+
+    /** The lines of two files, as if they were one. */
+    public FileLines and(FileLines other) {
+        Map<String, Integer> both = new HashMap<>(counts);
+        other.counts.forEach((digest, count) -> both.merge(digest, count, Integer::sum));
+        return new FileLines(both, content.or(other::content));
     }
 
     /** Whether this version has a line more often than the other, or has that content while the other has not. */

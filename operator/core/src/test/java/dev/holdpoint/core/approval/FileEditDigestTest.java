@@ -57,6 +57,25 @@ class FileEditDigestTest {
                 .isEqualTo(expected);
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(textBlock = """
+            renamed,                      a=1;b=1;c=1 | none, none | a=1;b=1;c=1, true
+            renamed and altered,          a=1;b=1;c=1 | none, none | a=1;b=1;c=2, true
+            one line of it,               a=1;b=1;c=1 | a=1;b=1, d=1 | d=1;c=1,   true
+            copied,                       a=1;b=1;c=1 | a=1;b=1;c=1, none | a=1;b=1;c=1, false
+            reverted beside a like edit,  a=1;b=1;c=1 | none, none | a=1;d=1;e=1, false
+            the other file had the lines, a=1;b=1;c=1 | none, a=1;b=1 | a=1;b=1;d=1, false
+            """)
+    void lines_have_moved_if_another_file_gains_most_of_those_that_are_lost(
+            String name, String own, String other, boolean moved) {
+        assertThat(edit("none | a=1;b=1;c=1")
+                        .lostBetween(versions(own).getFirst(), versions(own).getLast())
+                        .filter(lost -> lost.isMostlyMadeBy(
+                                versions(other).getFirst(), versions(other).getLast()))
+                        .isPresent())
+                .isEqualTo(moved);
+    }
+
     @Test
     void the_ledger_reads_back_what_it_wrote_and_nothing_else() {
         RejectedEdit edit = new RejectedEdit(List.of("prod"), List.of(edit("a=1 | a=2;b=1"), edit("a=1 | none")));

@@ -17,10 +17,8 @@ import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.ChangeGroup;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -77,8 +75,11 @@ public record BaseEdits(ChangeContext context, String commit) implements EditSea
 
     private Found search(String base, Optional<String> applied, List<FileEditDigest> files, List<String> commits) {
         // Most rejected edits never reach the base branch, so the stack is parsed only for a file that has changed
-        // there.
-        Predicate<String> input = changedSince(applied, base).and(inputs(base, applied.orElse(base)));
+        // there. A new file that is missing may have been renamed since.
+        Predicate<String> used = inputs(commit, base, applied.orElse(base));
+        Predicate<String> input = changedSince(applied, base)
+                .or(path -> git().file(base, path).isEmpty())
+                .and(used);
         List<FileEditDigest> edits = Stream.concat(
                         files.stream().filter(file -> input.test(file.path())),
                         commits.stream()
@@ -90,22 +91,13 @@ public record BaseEdits(ChangeContext context, String commit) implements EditSea
             return Found.NOWHERE;
         }
         List<String> line = firstParents(base, applied);
-        Map<String, List<String>> edited = editing(line, edits);
+        List<EditTrail.Step> steps = EditTrail.steps(git(), line, commit);
         Set<String> toRevert = new HashSet<>();
         boolean inRound = false;
         for (FileEditDigest edit : edits) {
-            List<String> steps = edited.get(edit.path());
-            List<FileLines> versions =
-                    steps.stream().map(it -> lines(it, edit.path())).toList();
-            Optional<FileEditDigest.Span> span = edit.findIn(versions)
-                    .filter(it -> applied.filter(
-                                    last -> edit.isMadeBy(versions.get(it.before()), lines(last, edit.path())))
-                            .isEmpty());
-            if (span.isPresent()) {
-                toRevert.addAll(
-                        steps.subList(span.get().before() + 1, span.get().after() + 1));
-                inRound |= edit.remainsIn(versions.get(span.get().before()), lines(commit, edit.path()));
-            }
+            Found found = new EditTrail(git(), edit, steps, used).find(applied);
+            toRevert.addAll(found.commits());
+            inRound |= found.inRound();
         }
         return new Found(line.reversed().stream().filter(toRevert::contains).toList(), inRound);
     }
@@ -120,22 +112,6 @@ public record BaseEdits(ChangeContext context, String commit) implements EditSea
             next = applied.filter(it -> git().contains(it, one)).isPresent() ? Optional.empty() : parent(one);
         }
         return line.reversed();
-    }
-
-    /** By path, the line's first commit and each later one that changes the file. */
-    private Map<String, List<String>> editing(List<String> line, List<FileEditDigest> edits) {
-        Map<String, List<String>> commits = new HashMap<>();
-        edits.forEach(edit -> commits.put(edit.path(), new ArrayList<>(List.of(line.getFirst()))));
-        for (int i = 1; i < line.size(); i++) {
-            String one = line.get(i);
-            Set<String> touched = git().touched(line.get(i - 1), one).keySet();
-            commits.forEach((path, steps) -> {
-                if (touched.contains(path) || touched.size() > Repository.MAX_TOUCHED) {
-                    steps.add(one);
-                }
-            });
-        }
-        return commits;
     }
 
     private List<FileEditDigest> edits(String from, String to, Predicate<String> input) {
@@ -153,13 +129,13 @@ public record BaseEdits(ChangeContext context, String commit) implements EditSea
                 .orElse(path -> true);
     }
 
-    /** Whether the stack uses a path at either commit. */
-    private Predicate<String> inputs(String one, String other) {
-        LazyFact<List<InputHistory>> both = new LazyFact<>(() -> Stream.of(one, other)
+    /** Whether the stack uses a path at any of these commits. */
+    private Predicate<String> inputs(String... commits) {
+        LazyFact<List<InputHistory>> all = new LazyFact<>(() -> Stream.of(commits)
                 .distinct()
                 .map(it -> new InputHistory(git(), context.settings().stack().getSpec(), it))
                 .toList());
-        return path -> both.get().stream().anyMatch(it -> it.isAffectedBy(Set.of(path)));
+        return path -> all.get().stream().anyMatch(it -> it.isAffectedBy(Set.of(path)));
     }
 
     /** The last apply may be newer than the base commit of an outdated round. */

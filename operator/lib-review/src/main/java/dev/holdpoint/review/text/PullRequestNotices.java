@@ -116,7 +116,7 @@ public final class PullRequestNotices {
      * @param dismissal how people end a request for changes on this forge
      */
     public static String unrejected(String dismissal) {
-        return "Your earlier **Request changes** on this pull request is withdrawn as soon as it has a plan to approve. A signed rejection needs `holdpoint withdraw`.\n\n"
+        return "Your earlier **Request changes** on this pull request, or on one whose edit it contains, is withdrawn as soon as this one has a plan to approve. A signed rejection needs `holdpoint withdraw`.\n\n"
                 + "If the forge blocks the merge for that review, the change also waits until " + dismissal + ".\n";
     }
 
