@@ -32,7 +32,7 @@ record PullRequestFacts(Map<String, String> facts) {
                         is("outdated"),
                         is("draft"),
                         value("marked", DraftMark.NOBODY),
-                        is("followUp")),
+                        is("followup")),
                 kind(),
                 !is("new"),
                 pull(7, "pull"),
