@@ -37,7 +37,7 @@ class CliPageTest {
 
                 <!-- Generated: mvn -pl operator/app -am test -Dtest=CliPageTest -Dholdpoint.write -->
 
-                `demo`, `test`, `lint`, `docs`, `dev` and `dist` run only from a clone; see [Getting started](../start/getting-started.md), [Testing](../develop/testing.md) and [Release files](../develop/release-files.md).
+                `demo`, `test`, `lint`, `docs`, `dev` and `dist` run only from a clone; see [Try it](../start/try-it.md), [Testing](../develop/testing.md) and [Release files](../develop/release-files.md).
                 `operator`, `attestor`, `canary`, `retention`, `run` and `provider-cache` are the entry points of Holdpoint's own pods.
                 Flags take [any unambiguous spelling of a time](times.md).
 
