@@ -241,6 +241,29 @@ class UndoneWorkTest {
     }
 
     @Test
+    void a_mark_in_an_entry_of_a_list_masks_that_entry_on_every_side() {
+        String users = "{'user': [{'name': 'app', 'pin': %s}, {'name': 'other', 'pin': %s}]}";
+        drift.add(entry(SERVICE, "update", users.formatted(4711, 1), users.formatted("'rotated-by-hand'", 2), ""));
+        changes.add(entry(
+                SERVICE,
+                "update",
+                users.formatted("'rotated-by-hand'", 2),
+                users.formatted(4711, 1),
+                ", 'after_sensitive': {'user': [{'pin': true}, {}]}"));
+
+        assertThat(said(HAND_FIX)).anyMatch(saw -> saw.contains("{name = app, pin = (sensitive)}"));
+        assertThat(Review.of(model())).doesNotContain("4711", "rotated-by-hand");
+    }
+
+    @Test
+    void an_unchanged_secret_in_a_list_does_not_mask_the_other_entries() {
+        String environment = "{'env': [{'name': 'DB_PASSWORD', 'value': 'plum'}, {'name': 'LOG', 'value': '%s'}]}";
+        fixed(SERVICE, environment.formatted("info"), environment.formatted("debug"), environment.formatted("info"));
+
+        assertThat(Review.of(model())).contains("{name = LOG, value = debug}").doesNotContain("plum");
+    }
+
+    @Test
     void a_fix_that_a_refresh_only_apply_stored_is_still_known() {
         drift.add(entry(SERVICE, "update", "{'desired_count': 4, 'a': null}", "{'desired_count': 12, 'a': []}", ""));
         scope = new PlanScope(List.of(), PlanScope.Refresh.ONLY);
@@ -308,6 +331,20 @@ class UndoneWorkTest {
         assertThat(outcome()).isEqualTo("humans HIGH ask:emergency-undone");
         assertThat(OrderSummary.of(judged().seen(), judged().raw()).of(OrderEffects.Kind.UNDOES))
                 .containsExactly("ops/night");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            module.db[1].aws_ecs_service.x[7] |                                   | HIGH
+            aws_ecs_service.renamed           | module.db[0].aws_ecs_service.x[0] | HIGH
+            module.web.aws_ecs_service.x      |                                   | NORMAL
+            """)
+    void a_block_of_a_take_in_covers_its_instances_and_follows_a_move(String address, String from, Tier tier) {
+        takenIn(takeIn(OrderEffects.Kind.CHANGED_OUTSIDE, "module.db[\"a\"].aws_ecs_service.x[\"b\"]"));
+        String update = entry(address, "update", "{'desired_count': 12}", "{'desired_count': 4}", "");
+        changes.add(from == null ? update : "{'previous_address': '" + from + "', " + update.substring(1));
+
+        assertThat(model().verdict().tier()).isEqualTo(tier);
     }
 
     @Test

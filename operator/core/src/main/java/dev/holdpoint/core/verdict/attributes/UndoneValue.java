@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -74,21 +75,47 @@ public record UndoneValue(String path, Value stored, Value found, Value planned,
                     .filter(Search::isOpen)
                     .limit(MOST_OPEN_ENTRIES)
                     .toList();
+            UnaryOperator<Value> shown = masking(List.of(stored, found, planned));
             for (Value item : found) {
                 Value normal = spelling.normal(item);
                 if (!normal.isEmpty()
                         && !before.contains(normal)
                         && !after.contains(normal)
                         && open.stream().noneMatch(it -> it instanceof Value.Fields && mayBecome(it, normal))) {
-                    undone.add(new UndoneValue(path, Value.nothing(), item, Value.nothing(), true));
+                    undone.add(new UndoneValue(path, Value.nothing(), shown.apply(item), Value.nothing(), true));
                 }
             }
             for (Value item : stored) {
                 Value normal = spelling.normal(item);
                 if (!normal.isEmpty() && !now.contains(normal) && after.contains(normal)) {
-                    undone.add(new UndoneValue(path, item, Value.nothing(), item, true));
+                    undone.add(new UndoneValue(path, shown.apply(item), Value.nothing(), shown.apply(item), true));
                 }
             }
+        }
+
+        /** Unless all sides mark the same entries, a mark may be missing. A member that any entry marks is then masked in every entry. */
+        private UnaryOperator<Value> masking(List<List<Value>> sides) {
+            List<List<Value>> marked = sides.stream()
+                    .map(side -> side.stream().filter(Search::hasMark).toList())
+                    .toList();
+            if (marked.stream().map(this::normal).distinct().count() == 1) {
+                return UnaryOperator.identity();
+            }
+            Set<String> names = marked.stream()
+                    .flatMap(List::stream)
+                    .flatMap(item -> fields(item).entrySet().stream())
+                    .filter(member -> hasMark(member.getValue()))
+                    .map(Map.Entry::getKey)
+                    .collect(Collectors.toSet());
+            return item -> {
+                Map<String, Value> members = new TreeMap<>(fields(item));
+                members.replaceAll((name, member) -> names.contains(name) ? hidden(member) : member);
+                return item instanceof Value.Fields ? Value.Fields.of(members) : hidden(item);
+            };
+        }
+
+        private static boolean hasMark(Value value) {
+            return !value.equals(value.bare());
         }
 
         private Set<Value> normal(List<Value> items) {
