@@ -6,13 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.holdpoint.api.ChangeSpec;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.ObserveSpec;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.attestor.checkpoints.CheckpointWriter;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.ledger.VerifyCommand;
 import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.approval.Quorum;
+import dev.holdpoint.core.backend.BackendMode;
 import dev.holdpoint.core.change.RefNames;
+import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.ledger.BackendRecorded;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.Enclosed;
 import dev.holdpoint.core.ledger.Fact;
@@ -30,6 +34,7 @@ import dev.holdpoint.reconcile.ShopWorld;
 import dev.holdpoint.reconcile.branch.InputHistory;
 import dev.holdpoint.reconcile.context.AppliedCommit;
 import dev.holdpoint.runner.ApplyGate;
+import dev.holdpoint.settings.HandBacks;
 import dev.holdpoint.testing.LargeLedger;
 import dev.holdpoint.testing.Processes;
 import dev.holdpoint.testing.Shop;
@@ -132,6 +137,48 @@ class CheckpointJourneyTest {
         assertThat(verified.exit()).as(verified.output()).isZero();
         assertThat(verified.output())
                 .contains("agents/other-1 ended as Applied", "SOUND: " + ledger().number() + " entries");
+    }
+
+    @Test
+    void a_review_that_names_an_outside_write_raises_no_alarm_after_a_checkpoint() {
+        world.git.append(backend(BackendMode.FOREIGN_WRITE), ShopWorld.withdrawn("planned-at"));
+        shop.publish();
+        assertThat(shop.change().getStatus().findings).extracting(it -> it.rule).contains("outside-write");
+        world.git.append(backend(BackendMode.KEPT));
+        grow();
+        checkpoint();
+
+        shop.vote("ada", 1, "approve");
+        shop.attest();
+
+        assertThat(shop.change().getStatus().phase)
+                .as(shop.change().getStatus().message)
+                .isEqualTo(Phase.Approved);
+    }
+
+    @Test
+    void a_hand_back_that_ended_without_a_take_in_stays_ended_after_a_checkpoint() {
+        InfrastructureStack observing = world.shop.stack(2);
+        observing.getSpec().observe = new ObserveSpec();
+        observing.getSpec().observe.backend = "s3";
+        world.git.append(
+                world.shop.settings(observing, "ada", "ben"),
+                backend(BackendMode.KEPT),
+                backend(BackendMode.RELEASED),
+                world.shop.settings(world.shop.stack(3), "ada", "ben"));
+        assertThat(HandBacks.isOpen(Shop.STACK, ledger().proven())).isTrue();
+        world.git.append(backend(BackendMode.KEPT), backend(BackendMode.FOREIGN_WRITE));
+        grow();
+
+        History after = checkpoint();
+
+        assertThat(after.checkpoint()).isPositive();
+        assertThat(HandBacks.isOpen(Shop.STACK, after.proven())).isFalse();
+    }
+
+    private static Fact backend(BackendMode mode) {
+        return new BackendRecorded(
+                Shop.STACK, "s3://states/shop", List.of(), mode, Optional.of(Sha256.of(new byte[1])));
     }
 
     @Test

@@ -9,6 +9,8 @@ import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.ledger.Checkpoint;
 import dev.holdpoint.core.ledger.CheckpointNeeds;
 import dev.holdpoint.core.ledger.History;
+import dev.holdpoint.core.ledger.OutsideWrites;
+import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.ports.change.ChangeObservation;
 import dev.holdpoint.ports.git.Ledger;
@@ -20,6 +22,7 @@ import dev.holdpoint.reconcile.Ports;
 import dev.holdpoint.reconcile.PrunedItemStore;
 import dev.holdpoint.reconcile.context.ChangeContext;
 import dev.holdpoint.reconcile.context.LedgerHeads;
+import dev.holdpoint.settings.HandBacks;
 import dev.holdpoint.settings.Takeovers;
 import java.time.Duration;
 import java.time.Instant;
@@ -35,6 +38,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -139,7 +143,18 @@ public final class CheckpointWriter {
             needed.addAll(finished.onBranches(git, refs, base));
             needed.addAll(new UnappliedInputChanges(history, git, refs, base).of(stacks));
         });
-        return new CheckpointNeeds(horizon, open, needed, plans, heads);
+        Set<Sha256> entries = new HashSet<>(heads);
+        backendEntries(history, plans).forEach(it -> entries.add(it.entry().digest()));
+        return new CheckpointNeeds(horizon, open, needed, plans, entries);
+    }
+
+    /** By itself, a checkpoint carries only the last entry of each backend. */
+    private static Stream<Proven> backendEntries(History history, Set<Sha256> plans) {
+        return Stream.concat(
+                HandBacks.backendEntries(history.proven()).stream(),
+                plans.stream()
+                        .flatMap(head -> Proven.upTo(history.proven(), head).stream())
+                        .flatMap(atPlan -> OutsideWrites.backendEntries(atPlan).stream()));
     }
 
     private List<InfrastructureChange> outlines() {

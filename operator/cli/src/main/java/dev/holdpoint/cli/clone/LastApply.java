@@ -4,6 +4,7 @@ import dev.holdpoint.core.approval.ApprovalStatement;
 import dev.holdpoint.core.ledger.ChangeEnded;
 import dev.holdpoint.core.ledger.History;
 import dev.holdpoint.core.ledger.LedgerGap;
+import dev.holdpoint.core.ledger.OutsideState;
 import dev.holdpoint.core.ledger.PlanApproved;
 import dev.holdpoint.core.ledger.PodIntended;
 import dev.holdpoint.core.ledger.Proven;
@@ -18,7 +19,7 @@ import java.util.Optional;
  * @param commit of the last full apply or import; a restore applies no code
  * @param unfinished a later apply that failed, was partial, or has no recorded end
  * @param handedBack whether the team's pipeline may have applied other code since
- * @param since the entries after that apply or hand-back
+ * @param since the entries whose outside writes that commit lacks: those after that apply or hand-back
  */
 public record LastApply(
         Optional<String> commit,
@@ -44,6 +45,8 @@ public record LastApply(
                         .map(it -> it.template().subject().changeCommit());
                 handedBack = false;
                 since.clear();
+                // That commit lacks the edits of a pull request that the take-in names.
+                end.outside().flatMap(OutsideState::pullRequest).ifPresent(any -> since.add(entry));
             } else if (entry.fact() instanceof LedgerGap gap) {
                 for (LedgerGap.Stack lost : gap.stacks()) {
                     if (lost.unrecorded() && lost.name().equals(stack)) {

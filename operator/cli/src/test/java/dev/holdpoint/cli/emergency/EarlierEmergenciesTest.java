@@ -108,19 +108,9 @@ final class EarlierEmergenciesTest {
     void after_a_hand_back_the_first_take_in_names_the_commit() {
         open(7, "edit a first");
         takeIn(Optional.of(7L));
-        var observing = world.shop.stack(2);
-        observing.getSpec().observe = new ObserveSpec();
-        observing.getSpec().observe.backend = "s3";
-        world.git.append(
-                world.shop.settings(observing, "ada", "ben"), world.shop.settings(world.shop.stack(3), "ada", "ben"));
+        handBackAndCutOver();
         assertThat(inputs()).contains("your pipeline applied last").doesNotContain("git switch", "cherry-pick");
 
-        // Later orders pin the version that is in force.
-        world.shop.adjust = settings -> {
-            if (settings instanceof InfrastructureStack stack) {
-                stack.getSpec().version = 3L;
-            }
-        };
         String ofPipeline = atAuthor("git rev-parse main");
         world.shop.changeCommit = ofPipeline;
         takeIn(Optional.empty());
@@ -129,6 +119,39 @@ final class EarlierEmergenciesTest {
         world.shop.changeCommit = atAuthor("git rev-parse night");
         takeIn(Optional.empty());
         assertThat(inputs()).contains("git switch --detach " + ofPipeline, "Warning");
+    }
+
+    @Test
+    void the_first_take_in_after_a_hand_back_keeps_the_edits_of_its_pull_request() {
+        handBackAndCutOver();
+        open(7, "edit a first");
+        takeIn(Optional.of(7L));
+
+        assertThat(paste(inputs())).containsExactly("a.tf:first", "main.tf:locals {}");
+    }
+
+    @Test
+    void a_take_in_is_an_emergency_once_holdpoint_has_kept_the_backend_again() {
+        handBackAndCutOver();
+        world.git.append(new BackendRecorded(Shop.STACK, "s3://states/shop", List.of(), BackendMode.KEPT, OBJECT));
+        world.shop.changeCommit = atAuthor("git rev-parse main");
+        takeIn(Optional.empty());
+
+        assertThat(inputs()).contains("names no pull request").doesNotContain(world.shop.changeCommit);
+    }
+
+    private void handBackAndCutOver() {
+        var observing = world.shop.stack(2);
+        observing.getSpec().observe = new ObserveSpec();
+        observing.getSpec().observe.backend = "s3";
+        world.git.append(
+                world.shop.settings(observing, "ada", "ben"), world.shop.settings(world.shop.stack(3), "ada", "ben"));
+        // Later orders pin the version that is in force.
+        world.shop.adjust = settings -> {
+            if (settings instanceof InfrastructureStack stack) {
+                stack.getSpec().version = 3L;
+            }
+        };
     }
 
     private void open(int number, String edits) {

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * @param open UIDs; every other change that was created before the horizon has ended
  * @param changes UIDs of finished changes that a decision may still read
  * @param plans the heads that open changes were planned at. Their reviews are derived from the ledger as it was then.
- * @param heads the heads that stacks remember
+ * @param heads the heads that stacks remember, and the other single entries that a decision may still read
  */
 public record CheckpointNeeds(
         Instant horizon, Set<String> open, Set<String> changes, Set<Sha256> plans, Set<Sha256> heads) {

@@ -3,12 +3,18 @@ package dev.holdpoint.core.ledger;
 import dev.holdpoint.core.backend.BackendMode;
 import dev.holdpoint.core.verdict.input.OutsideWrite;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Finds the outside writes and the take-ins since a stack's last full apply. That apply kept their edits, or was approved as undoing them.
- * A checkpoint carries every take-in, the last full apply and the backend's last entry, so it does not change the answer.
+ * A checkpoint carries every take-in, the last full apply, the backend's last entry and those of {@link #backendEntries}, so it does
+ * not change the answer.
  */
 public final class OutsideWrites {
     private OutsideWrites() {}
@@ -22,6 +28,9 @@ public final class OutsideWrites {
     public static List<OutsideWrite> of(History history, String stack, List<Proven> entries) {
         List<OutsideWrite> writes = new ArrayList<>();
         Optional<OutsideWrite> pending = Optional.empty();
+        // A pending write holds every order, until the signers remove spec.backend. No later entry of the backend ends
+        // it then.
+        Set<PlanApproved.Place> orderedSince = new HashSet<>();
         for (Proven proven : entries) {
             if (proven.fact() instanceof BackendRecorded backend
                     && backend.stack().equals(stack)) {
@@ -29,6 +38,9 @@ public final class OutsideWrites {
                 pending = backend.object()
                         .filter(any -> backend.mode() == BackendMode.FOREIGN_WRITE)
                         .map(any -> OutsideWrite.pending(proven.entry().time()));
+                orderedSince.clear();
+            } else if (proven.fact() instanceof PlanApproved approved && pending.isPresent()) {
+                orderedSince.add(approved.place());
             } else if (proven.fact() instanceof ChangeEnded end
                     && end.order()
                             .filter(it -> it.place().stack().equals(stack))
@@ -40,6 +52,9 @@ public final class OutsideWrites {
                     end.outside().ifPresent(outside -> writes.add(takenIn(history, proven, end, outside)));
                 } else if (history.isFullApply(end)) {
                     writes.clear();
+                    if (orderedSince.contains(end.order().orElseThrow().place())) {
+                        pending = Optional.empty();
+                    }
                 }
             }
         }
@@ -50,6 +65,17 @@ public final class OutsideWrites {
     /** Whether the stack's backend has a state that the cluster lacks. */
     public static boolean isPending(History history, String stack) {
         return of(history, stack).stream().anyMatch(it -> it.status() == OutsideWrite.Status.PENDING);
+    }
+
+    /** The last entry of each stack's backend among these first entries, which a checkpoint must carry while a plan rests on them. */
+    public static Collection<Proven> backendEntries(List<Proven> entries) {
+        Map<String, Proven> last = new HashMap<>();
+        for (Proven proven : entries) {
+            if (proven.fact() instanceof BackendRecorded backend) {
+                last.put(backend.stack(), proven);
+            }
+        }
+        return last.values();
     }
 
     private static OutsideWrite takenIn(History history, Proven proven, ChangeEnded end, OutsideState outside) {

@@ -115,6 +115,31 @@ class TakeInsTest {
         assertOutside("TAKEN_IN 12 [a.a]", "TAKEN_IN 14 [b.b]", "PENDING 0 []");
     }
 
+    /** Such an apply gets its order only after the signers have removed {@code spec.backend}. */
+    @Test
+    void a_full_apply_that_was_ordered_after_a_write_ends_it() {
+        writtenOutside();
+        apply(Optional.empty());
+
+        assertOutside();
+    }
+
+    @Test
+    void a_write_during_an_apply_outlasts_that_apply() {
+        PlanApproved approved = CheckpointTest.order("running", 1, Tier.HIGH, Optional.empty());
+        book.add(approved).add(new PodIntended(approved.place(), "pod"));
+        writtenOutside();
+        book.add(new ChangeEnded(
+                ChangeEnded.End.APPLIED,
+                new ChangeEnded.Subject("agents/running", "running", 1),
+                Optional.of(new ChangeEnded.Order(approved.place(), approved.plan())),
+                Optional.empty(),
+                Optional.empty(),
+                ""));
+
+        assertOutside("PENDING 0 []");
+    }
+
     @Test
     void a_full_apply_ends_the_take_ins_before_it() {
         writtenOutside();
