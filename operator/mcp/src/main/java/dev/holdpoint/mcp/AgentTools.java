@@ -140,7 +140,8 @@ record AgentTools(ClusterOptions cluster, String namespace, Path folder) {
 
     private static ChangeResult withDiff(ChangeFollower changes, String name, List<String> notes) {
         InfrastructureChange change = changes.read(name);
-        return ChangeResult.of(change, changes.diffs().of(change), notes);
+        return ChangeResult.of(
+                change, changes.findings().of(change), changes.diffs().of(change), notes);
     }
 
     ChangeResult ready(ToolArguments.ReadyArguments asked) {
@@ -159,6 +160,7 @@ record AgentTools(ClusterOptions cluster, String namespace, Path folder) {
             InfrastructureChange change = changes.read(asked.change());
             return ChangeResult.of(
                     change,
+                    changes.findings().of(change),
                     asked.resource() == null
                             ? changes.diffs().of(change)
                             : Optional.of(changes.diffs().of(change, asked.resource())),

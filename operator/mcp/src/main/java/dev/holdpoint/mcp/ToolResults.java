@@ -3,6 +3,7 @@ package dev.holdpoint.mcp;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.cli.ReportedWait;
 import dev.holdpoint.cli.follow.ChangeReport;
@@ -88,8 +89,9 @@ final class ToolResults {
             return new ChangeResult(status, next(status), notes, null, null);
         }
 
-        static ChangeResult of(InfrastructureChange change, Optional<String> diff, List<String> notes) {
-            ChangeReport status = ChangeReport.of(change);
+        static ChangeResult of(
+                InfrastructureChange change, List<FindingStatus> findings, Optional<String> diff, List<String> notes) {
+            ChangeReport status = ChangeReport.of(change, findings);
             String more = diff.filter(it -> DiffBlocks.of(it).isShortened()).isPresent()
                     ? " The diff is shortened: get_change with `resource` shows one resource."
                     : "";
@@ -98,9 +100,7 @@ final class ToolResults {
                     next(status) + more,
                     notes,
                     diff.orElse(null),
-                    Optional.ofNullable(change.getStatus())
-                            .map(it -> it.findings)
-                            .map(DeclaringCommand::expected)
+                    Optional.of(DeclaringCommand.expected(findings))
                             .filter(all -> !all.isEmpty())
                             .orElse(null));
         }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.holdpoint.api.ChangePolicy;
 import dev.holdpoint.api.ChangeRepository;
+import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.DraftsSpec;
 import dev.holdpoint.api.DriftResult;
 import dev.holdpoint.api.DriftStatus;
@@ -16,6 +17,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.InventoryResource;
 import dev.holdpoint.api.InventorySpec;
+import dev.holdpoint.api.MemberStatus;
 import dev.holdpoint.api.ObstacleName;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.api.PolicySpec;
@@ -261,6 +263,41 @@ final class McpServerTest {
         assertThat(call("get_change", Map.of("change", name)).path("next").asText())
                 .startsWith("The plan undoes changes that were made outside Holdpoint. Tell the user")
                 .contains("People must approve");
+    }
+
+    @Test
+    void an_agent_is_told_when_one_stack_of_its_change_undoes_a_hand_fix() throws IOException {
+        install();
+        Files.writeString(folder.resolve("infra/shop/main.tf"), "locals {\n  size = 2\n}\n");
+        String name = call("propose_change", Map.of("title", "A", "reason", "B.", "expect", List.of("update=1")))
+                .at("/status/change")
+                .asText();
+        InfrastructureChange parent = stored(name);
+        InfrastructureChange part = new InfrastructureChange();
+        part.getMetadata().setNamespace(parent.getMetadata().getNamespace());
+        part.getMetadata().setName("part");
+        part.setSpec(parent.getSpec());
+        part = cluster.client().resource(part).create();
+        FindingStatus finding = new FindingStatus();
+        finding.rule = "hand-fix-undone";
+        finding.severity = "ask";
+        finding.saw = "`size` was changed outside Holdpoint.";
+        part.setStatus(new ChangeStatus());
+        part.getStatus().findings = List.of(finding);
+        cluster.client().resource(part).updateStatus();
+        MemberStatus member = new MemberStatus();
+        member.stack = "prod";
+        member.change = parent.getMetadata().getNamespace() + "/part";
+        member.phase = Phase.AwaitingApproval;
+        parent.getStatus().members = List.of(member);
+        cluster.client().resource(parent).updateStatus();
+
+        var result = call("get_change", Map.of("change", name));
+
+        assertThat(result.path("next").asText())
+                .startsWith("The plan undoes changes that were made outside Holdpoint.");
+        assertThat(result.at("/status/findings/0/saw").asText())
+                .isEqualTo("Stack prod: `size` was changed outside Holdpoint.");
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.holdpoint.cli.ChangeState;
 import dev.holdpoint.cli.ClusterObjects;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.PlanDiffs;
+import dev.holdpoint.cli.PlanFindings;
 import dev.holdpoint.cli.Poller;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.propose.ProposalRequest;
@@ -66,6 +67,10 @@ public record ChangeFollower(KubernetesClient client, String namespace) implemen
         return new PlanDiffs(new StateClient(client));
     }
 
+    public PlanFindings findings() {
+        return new PlanFindings(new StateClient(client));
+    }
+
     /** @param filter a part of an address, id or name; null for all resources */
     public ResourceListing resources(String stack, String filter, int most) {
         return ResourceListing.read(client, stack, filter, most);
@@ -100,7 +105,11 @@ public record ChangeFollower(KubernetesClient client, String namespace) implemen
                 }
             }
         }
-        return ChangeReport.of(limit.isPositive() ? withReasons(change) : change);
+        return report(limit.isPositive() ? withReasons(change) : change);
+    }
+
+    public ChangeReport report(InfrastructureChange change) {
+        return ChangeReport.of(change, findings().of(change));
     }
 
     /** May run past the time limit, because an agent that gets a rejection does not ask again. */

@@ -4,9 +4,11 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.holdpoint.api.ChangeStatus;
 import dev.holdpoint.api.FeedbackStatus;
+import dev.holdpoint.api.FindingStatus;
 import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.api.Phase;
 import dev.holdpoint.cli.ChangeState;
+import dev.holdpoint.cli.PlanFindings;
 import dev.holdpoint.cli.ReportedWait;
 import dev.holdpoint.core.flow.Actor;
 import dev.holdpoint.ports.change.ChangeIds;
@@ -99,6 +101,10 @@ public record ChangeReport(
             String rule, String severity, String address, String saw, List<String> remedy, String nextActor) {}
 
     public static ChangeReport of(InfrastructureChange change) {
+        return of(change, PlanFindings.own(change));
+    }
+
+    public static ChangeReport of(InfrastructureChange change, List<FindingStatus> findings) {
         ChangeStatus status = Objects.requireNonNullElseGet(change.getStatus(), ChangeStatus::new);
         ChangeProgress progress = ChangeProgress.of(change).withForgeProblem();
         List<FeedbackStatus> written = ChangeFeedback.of(change);
@@ -120,9 +126,7 @@ public record ChangeReport(
                 progress.actor().map(Actor::word).orElse(null),
                 progress.message().isEmpty() ? null : progress.message(),
                 status.pullRequest != null && status.pullRequest.url != null ? status.pullRequest.url : status.reviewAt,
-                Stream.concat(
-                                all(status.findings),
-                                all(status.permission == null ? null : status.permission.capabilities))
+                Stream.concat(findings.stream(), all(status.permission == null ? null : status.permission.capabilities))
                         .map(it -> new ReportedFinding(
                                 it.rule,
                                 it.severity,

@@ -30,7 +30,7 @@ public final class StatusCommand extends FollowCommand {
     int run(ChangeFollower changes) {
         InfrastructureChange found = changes.read(change);
         return report(
-                ChangeReport.of(found),
+                changes.report(found),
                 resource != null
                         ? Optional.of(changes.diffs().of(found, resource))
                         : diff ? changes.diffs().of(found) : Optional.empty());

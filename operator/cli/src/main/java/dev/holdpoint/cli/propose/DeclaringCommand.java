@@ -18,6 +18,10 @@ public final class DeclaringCommand {
 
     /** The values for {@code --expect} that the findings ask for. If they are of several stacks, the highest count of each effect. */
     public static List<String> expected(List<FindingStatus> findings) {
+        // One declaration covers all stacks, so the flags for one would declare the undoing in another.
+        if (findings.stream().anyMatch(it -> "emergency-undone".equals(it.rule))) {
+            return List.of();
+        }
         Map<String, Integer> counts = new LinkedHashMap<>();
         findings.stream()
                 .filter(it -> "undeclared-effect".equals(it.rule))
@@ -47,7 +51,7 @@ public final class DeclaringCommand {
                 line.add(ShellWord.of(word.replaceAll("\\R", " ")));
             }
         }
-        return Optional.of(expected(refusals))
+        return Optional.of(expected(findings))
                 .filter(all -> !all.isEmpty())
                 .map(all -> line + " --expect " + String.join(" --expect ", all));
     }

@@ -52,7 +52,8 @@ record ProposalResult(
         String warning,
         ReportedWait waiting) {
 
-    static ProposalResult of(InfrastructureChange change, List<String> leftOut, Optional<String> diff) {
+    static ProposalResult of(
+            InfrastructureChange change, List<FindingStatus> findings, List<String> leftOut, Optional<String> diff) {
         ChangeSpec spec = change.getSpec();
         ChangeStatus status = Objects.requireNonNullElseGet(change.getStatus(), ChangeStatus::new);
         ChangeProgress progress = ChangeProgress.of(change).withForgeProblem();
@@ -69,7 +70,7 @@ record ProposalResult(
                 progress.actor().map(Actor::word).orElse(null),
                 progress.message().isEmpty() ? null : progress.message(),
                 status.pullRequest != null && status.pullRequest.url != null ? status.pullRequest.url : status.reviewAt,
-                Objects.requireNonNullElse(status.findings, List.of()),
+                findings,
                 ChangeState.approverCommand(change),
                 diff.orElse(null),
                 ChangeState.readyCommand(change),

@@ -8,6 +8,7 @@ import dev.holdpoint.cli.CliCommand;
 import dev.holdpoint.cli.ClusterOptions;
 import dev.holdpoint.cli.Exit;
 import dev.holdpoint.cli.PlanDiffs;
+import dev.holdpoint.cli.PlanFindings;
 import dev.holdpoint.cli.Results;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.kubernetes.Namespaces;
@@ -143,7 +144,7 @@ public final class ProposeCommand extends CliCommand {
                     new ProposalProgress(new StateClient(client), opened.onForge())
                             .follow(opened.change(), Duration.ofSeconds(wait)),
                     opened.leftOut(),
-                    new PlanDiffs(new StateClient(client)));
+                    new StateClient(client));
         }
     }
 
@@ -161,8 +162,9 @@ public final class ProposeCommand extends CliCommand {
         terminal.note("warning: " + line);
     }
 
-    private int report(InfrastructureChange change, List<String> leftOut, PlanDiffs diffs) {
-        ProposalResult result = ProposalResult.of(change, leftOut, diffs.of(change));
+    private int report(InfrastructureChange change, List<String> leftOut, StateClient cluster) {
+        ProposalResult result = ProposalResult.of(
+                change, new PlanFindings(cluster).of(change), leftOut, new PlanDiffs(cluster).of(change));
         if (results.areJson()) {
             terminal.json(result);
         }
@@ -171,7 +173,7 @@ public final class ProposeCommand extends CliCommand {
         boolean refusedInPart = change.getSpec().stillDraft()
                 && result.phase() == Phase.Planning
                 && change.getStatus().members != null
-                && !result.findings().isEmpty();
+                && !PlanFindings.own(change).isEmpty();
         if ((!ChangeState.isOpen(change) && !ChangeProgress.of(change).awaitsRejecters()) || refusedInPart) {
             throw UserError.refused(
                     result.change() + " is " + (refusedInPart ? "refused for a stack" : result.phase()) + "."

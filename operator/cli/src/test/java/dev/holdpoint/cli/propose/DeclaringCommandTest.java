@@ -24,6 +24,17 @@ class DeclaringCommandTest {
                 .contains("holdpoint propose --title 'Drop $it' --expect update=2 --expect delete=1");
     }
 
+    /** One declaration covers all stacks of a proposal. */
+    @Test
+    void the_flags_of_one_stack_are_not_offered_if_another_undoes_an_emergency() {
+        FindingStatus emergency = new FindingStatus();
+        emergency.rule = "emergency-undone";
+        emergency.severity = "ask";
+
+        assertThat(DeclaringCommand.of(TYPED, List.of(refusal("undeclared-effect"), emergency)))
+                .isEmpty();
+    }
+
     @Test
     void no_command_is_offered_that_would_be_refused_again() {
         assertThat(DeclaringCommand.of(TYPED, List.of(refusal("undeclared-effect"), refusal("guarded"))))

@@ -11,6 +11,7 @@ import dev.holdpoint.api.PlanStatus;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.Cli;
 import dev.holdpoint.cli.Exit;
+import dev.holdpoint.cli.PlanFindings;
 import dev.holdpoint.cli.ReportedWait;
 import dev.holdpoint.cli.state.StateCli;
 import dev.holdpoint.testing.KubeServer;
@@ -101,7 +102,8 @@ final class ReapplyTest {
         change.getStatus().nextActor = "holdpoint";
 
         assertThat(ReportedWait.of(change).command()).startsWith("holdpoint wait");
-        assertThat(ProposalResult.of(change, List.of(), Optional.empty()).lines())
+        assertThat(ProposalResult.of(change, PlanFindings.own(change), List.of(), Optional.empty())
+                        .lines())
                 .noneMatch(line -> line.contains("holdpoint wait"));
     }
 
