@@ -78,11 +78,20 @@ public final class RemoteStateAddress {
         return all;
     }
 
+    /** The key of a workspace's state in an S3 bucket, whose name need not be among the settings. */
+    public static Optional<String> s3Key(Map<String, String> settings, String workspace) {
+        return new RemoteStateAddress(settings, workspace).s3Key();
+    }
+
     private Optional<String> s3() {
+        return setting("bucket").flatMap(bucket -> s3Key().map(key -> "s3 " + bucket + "/" + key));
+    }
+
+    private Optional<String> s3Key() {
         // Unlike other settings, an empty prefix is not the default.
         String folder = unlessDefault(
                 (settings.getOrDefault("workspace_key_prefix", "env:") + "/" + workspace + "/").replaceFirst("^/", ""));
-        return setting("bucket").flatMap(bucket -> setting("key").map(key -> "s3 " + bucket + "/" + folder + key));
+        return setting("key").map(key -> folder + key);
     }
 
     private Optional<String> gcs() {

@@ -125,8 +125,7 @@ public record StateBackend(String type, Map<String, String> config, String works
         Map<String, String> all = new TreeMap<>(config);
         boolean named = !workspace.equals(DEFAULT);
         if (type.equals("s3") && named) {
-            RemoteStateAddress.of(type, config, workspace)
-                    .ifPresent(address -> all.put("key", address.substring(address.indexOf('/') + 1)));
+            RemoteStateAddress.s3Key(config, workspace).ifPresent(key -> all.put("key", key));
         } else if (type.equals("azurerm") && named) {
             all.computeIfPresent("key", (name, key) -> key + "env:" + workspace);
         } else if (type.equals("remote")) {
