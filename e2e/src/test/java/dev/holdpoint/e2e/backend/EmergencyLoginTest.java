@@ -7,6 +7,8 @@ import dev.holdpoint.api.AwsProfile;
 import dev.holdpoint.api.CloudSpec;
 import dev.holdpoint.api.CloudVariable;
 import dev.holdpoint.api.EngineName;
+import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.UpstreamSpec;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.core.backend.OwnLock;
 import dev.holdpoint.devtools.cluster.Cache;
@@ -34,11 +36,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * On-call pastes what {@code stack inputs} prints into Bash, with the real AWS CLI and engines, against moto. The stack has three
- * accounts and a partial backend with the pipeline's login. Only the state's account has the lock table.
+ * accounts and a partial backend with the pipeline's login. Only the state's account has the lock table. An upstream's state is in a
+ * fourth account, behind a role that the stack does not list, because Holdpoint serves those outputs to its runs.
  */
 class EmergencyLoginTest {
     private static final String SHOP = "arn:aws:iam::111111111111:role/";
     private static final String DNS = "arn:aws:iam::222222222222:role/";
+    private static final String NET = "arn:aws:iam::444444444444:role/";
     private static final String STATES = "arn:aws:iam::123456789012:role/";
     private static final String EMERGENCY = "holdpoint-emergency";
     private static final String KEY = "shop.tfstate";
@@ -59,8 +63,20 @@ class EmergencyLoginTest {
                 assume_role    = { role_arn = "%sterraform" }
               }
             }
-            resource "terraform_data" "web" { input = data.terraform_remote_state.dns.outputs.zone }
-            """.formatted(STATES, DNS);
+            data "terraform_remote_state" "upstream" {
+              backend = "s3"
+              config = {
+                bucket         = "team-states"
+                key            = "net.tfstate"
+                region         = "eu-central-1"
+                use_path_style = true
+                assume_role    = { role_arn = "%sterraform" }
+              }
+            }
+            resource "terraform_data" "web" {
+              input = [data.terraform_remote_state.dns.outputs.zone, data.terraform_remote_state.upstream.outputs.zone]
+            }
+            """.formatted(STATES, DNS, NET);
     private static final String DNS_STATE = """
             {"version": 4, "terraform_version": "1.5.7", "serial": 1, "lineage": "dns", "resources": [],
              "outputs": {"zone": {"value": "shop.example", "type": "string"}}}""";
@@ -100,6 +116,8 @@ class EmergencyLoginTest {
                         "eu-west-1",
                         DNS + EMERGENCY,
                         "us-east-1",
+                        NET + EMERGENCY,
+                        "eu-central-1",
                         STATES + EMERGENCY,
                         "eu-central-1"));
         world = new ShopWorld(Files.createDirectory(folder.resolve("world")));
@@ -109,6 +127,7 @@ class EmergencyLoginTest {
         backend = moto.backend(KEY, Map.of("dynamodb_table", MotoBackends.TABLE));
         bucket = new OutsideClient(moto, KEY);
         new OutsideClient(moto, "dns.tfstate").write(DNS_STATE);
+        new OutsideClient(moto, "net.tfstate").write(DNS_STATE.replace("shop.example", "net.example"));
         home = Files.createDirectories(folder.resolve("on call/.aws")).getParent();
         Files.writeString(home.resolve(".aws/config"), """
                 [default]
@@ -177,8 +196,9 @@ class EmergencyLoginTest {
                         "222222222222:assumed-role/" + EMERGENCY,
                         "region eu-west-1, and Git sees []");
         assertThat(sts.usedCodes).containsExactly("123456");
-        assertThat(sts.assumed).containsExactlyInAnyOrder(SHOP + EMERGENCY, DNS + EMERGENCY, STATES + EMERGENCY);
-        assertThat(bucket.state().orElseThrow()).contains("shop.example");
+        assertThat(sts.assumed)
+                .containsExactlyInAnyOrder(SHOP + EMERGENCY, DNS + EMERGENCY, NET + EMERGENCY, STATES + EMERGENCY);
+        assertThat(bucket.state().orElseThrow()).contains("shop.example", "net.example");
         assertThat(bucket.locks()).isEmpty();
 
         type("", "holdpoint stack sign-in " + Shop.STACK + " --undo");
@@ -195,7 +215,7 @@ class EmergencyLoginTest {
         String said = type("yes\nyes\n", "export AWS_PROFILE=sso\n" + printed + printed + "ls");
 
         assertThat(said).contains("holdpoint-shop-prod-behind").doesNotContain("MFA", "\nemergency.tfplan");
-        assertThat(sts.assumed).hasSize(6);
+        assertThat(sts.assumed).hasSize(8);
         assertThat(bucket.locks()).hasSize(1);
     }
 
@@ -211,7 +231,18 @@ class EmergencyLoginTest {
     }
 
     private void sign(EngineName engine) {
+        InfrastructureStack net = world.shop.stack(1);
+        net.getMetadata().setName("net");
+        net.getSpec().path = "other";
+        net.getSpec().backend =
+                Shop.backend(moto.backend("net.tfstate", Map.of()).config());
+        net.getSpec().backend.role = NET + "holdpoint-backend";
+        world.git.append(world.shop.settings(net, "ada", "ben"));
+        UpstreamSpec upstream = new UpstreamSpec();
+        upstream.stack = "net";
+        upstream.address = "s3 team-states/net.tfstate";
         world.signStack(stack -> {
+            stack.upstreams = List.of(upstream);
             stack.engine.name = engine;
             stack.backend = Shop.backend(backend.config());
             stack.backend.role = STATES + "holdpoint-backend";

@@ -3,12 +3,16 @@ package dev.holdpoint.cli.emergency;
 import static dev.holdpoint.cli.emergency.SignedStack.each;
 
 import dev.holdpoint.api.AwsProfile;
+import dev.holdpoint.cli.folder.StateUse;
 import dev.holdpoint.ports.backend.StateAccount;
 import dev.holdpoint.ports.state.StateBackend;
+import dev.holdpoint.review.scan.RemoteStateOverride;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** An AWS profile that a stack's engine needs, and the account whose emergency role it gets. */
@@ -68,12 +72,33 @@ record EmergencyProfile(String name, Account account, Optional<String> region) {
     }
 
     /**
+     * By address, the profiles for the states of the stack's upstreams. Holdpoint serves their outputs to its runs, so the stack need
+     * not list a role for them, and the policy of their bucket admits only the emergency role of their own account.
+     */
+    static SortedMap<String, EmergencyProfile> ofUpstreams(SignedStack stack, List<SignedStack> all) {
+        SortedMap<String, EmergencyProfile> profiles = new TreeMap<>();
+        String partition = of(stack).getFirst().account.partition;
+        RemoteStateOverride.addresses(stack.spec())
+                .forEach((address, name) -> all.stream()
+                        .filter(it -> it.name().equals(name) && address.startsWith("s3 "))
+                        .flatMap(it -> StateUse.of(it.spec()).stream())
+                        .forEach(state -> state.account()
+                                .ifPresent(id -> profiles.put(
+                                        address,
+                                        new EmergencyProfile(
+                                                PROVIDERS + "-upstream-" + name,
+                                                new Account(partition, id),
+                                                Optional.of(state.region())
+                                                        .filter(it -> it.matches(AwsProfile.REGION)))))));
+        return profiles;
+    }
+
+    /**
      * The regions in which an account's emergency role may be taken, most likely first. The role's module has the region of the
      * account's first stack, and the ledger does not say which that was.
      */
-    static List<String> regions(Account account, SignedStack stack, List<SignedStack> all) {
-        return Stream.concat(Stream.of(stack), all.stream())
-                .flatMap(it -> of(it).stream())
+    static List<String> regions(Account account, List<EmergencyProfile> needed, List<SignedStack> all) {
+        return Stream.concat(needed.stream(), all.stream().flatMap(it -> of(it).stream()))
                 .filter(it -> it.account.equals(account))
                 .flatMap(it -> it.region.stream())
                 .filter(it -> it.matches(AwsProfile.REGION))

@@ -145,7 +145,9 @@ public final class StackInputsCommand extends CliCommand {
                 .flatMap(remote -> PullRequestEdits.find(remote, baseBranch, number, applied, ledger.isOffline()))
                 .ifPresentOrElse(
                         edits -> {
-                            notes.add("These commands add the edits of pull request " + number + ".");
+                            notes.add("These commands add the edits of pull request " + number
+                                    + " as it is now, and run them with your login. Read them first with git diff "
+                                    + edits.fork() + " " + edits.head());
                             commands.add(edits.command());
                         },
                         () -> notes.add("Warning: pull request " + number

@@ -10,17 +10,21 @@ import dev.holdpoint.cli.clone.CloneOptions;
 import dev.holdpoint.cli.ledger.LedgerOptions;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.review.scan.AwsRoleOverride;
+import dev.holdpoint.review.scan.RemoteStateOverride;
 import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -71,19 +75,25 @@ public final class StackSignInCommand extends CliCommand {
                             : "This clone has no emergency login for " + name + ".");
             return Exit.DONE;
         }
-        List<EmergencyProfile> profiles = EmergencyProfile.of(stack);
+        List<EmergencyProfile> profiles = new ArrayList<>(EmergencyProfile.of(stack));
         if (profiles.isEmpty()) {
             throw UserError.badInputLine(
                     "Holdpoint assumes no AWS role to apply " + name + ", so there is no account to sign in to");
         }
-        Map<String, String> overrides = overrides(stack, local);
-        files.write(sessions(profiles, account -> regions(account, stack, settings)), overrides);
+        SortedMap<String, String> upstreams = new TreeMap<>();
+        EmergencyProfile.ofUpstreams(stack, SignedStack.all(settings)).forEach((address, profile) -> {
+            upstreams.put(address, profile.name());
+            profiles.add(profile);
+        });
+        Map<String, String> overrides = overrides(stack, upstreams, local);
+        files.write(sessions(profiles, account -> regions(account, profiles, settings)), overrides);
         return Exit.DONE;
     }
 
-    private List<String> regions(EmergencyProfile.Account account, SignedStack stack, SettingsSet settings) {
+    private List<String> regions(
+            EmergencyProfile.Account account, List<EmergencyProfile> needed, SettingsSet settings) {
         List<String> regions = options.regions.isEmpty()
-                ? EmergencyProfile.regions(account, stack, SignedStack.all(settings))
+                ? EmergencyProfile.regions(account, needed, SignedStack.all(settings))
                 : options.regions;
         if (regions.isEmpty()) {
             throw UserError.badInputLine("no stack names a region for the account " + account.id()
@@ -116,12 +126,14 @@ public final class StackSignInCommand extends CliCommand {
     }
 
     /** A backend in an override file replaces the whole block, and with it the old profile, role or keys. */
-    private static Map<String, String> overrides(SignedStack stack, Clone local) {
+    private static Map<String, String> overrides(SignedStack stack, SortedMap<String, String> upstreams, Clone local) {
         Map<String, String> files = new TreeMap<>();
         switch (StaticScan.inputs(path -> local.tree("HEAD", path), stack.spec())
                 .tree()) {
             case Tree.Reading.Sound(var tree) ->
-                AwsRoleOverride.files(tree, stack.spec())
+                Stream.concat(
+                                AwsRoleOverride.files(tree, stack.spec()).stream(),
+                                RemoteStateOverride.withProfiles(tree, stack.spec(), upstreams).stream())
                         .forEach(it -> files.put(it.rawPath(), new String(it.content(), StandardCharsets.UTF_8)));
             case Tree.Reading.Refused(var findings) ->
                 throw UserError.badInputLine("cannot read the stack at this commit: "

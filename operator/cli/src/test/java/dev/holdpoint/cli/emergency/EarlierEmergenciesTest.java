@@ -67,7 +67,9 @@ final class EarlierEmergenciesTest {
 
         String printed = inputs();
 
-        assertThat(printed).contains("agents/change-2", "names pull request 7", "Stop if the plan would undo");
+        assertThat(printed)
+                .contains("agents/change-2", "names pull request 7", "Stop if the plan would undo")
+                .containsPattern("Read them first with git diff [0-9a-f]{40} " + atAuthor("git rev-parse night"));
         assertThat(paste(printed)).containsExactly("a.tf:first", "b.tf:first", "main.tf:locals {}");
         assertThat(inputs("--offline")).contains("git cherry-pick -X");
     }

@@ -168,6 +168,12 @@ public final class AwsRoleOverride {
                         && object.members().keySet().stream().noneMatch(key -> key.contains("role")));
     }
 
+    /** An expression for a backend's configuration with a profile as its only login. Both arguments are expressions. */
+    static String withProfile(String config, String profile) {
+        return "merge({ for k, v in merge({}, " + config + ") : k => v if !contains("
+                + UnitValue.of(BACKEND_LOGINS).hcl() + ", k) }, { profile = " + profile + " })";
+    }
+
     /** The {@code config} of a remote state, with the profile in place of its role. */
     static String config(DataSourceText source) {
         if (!mayNameRole(source)) {
@@ -175,8 +181,7 @@ public final class AwsRoleOverride {
         }
         String roles = "compact([try(c.assume_role_with_web_identity.role_arn, null), try(c.role_arn, null),"
                 + " try(c.assume_role.role_arn, null)])";
-        String swapped = "merge({ for k, v in merge({}, c) : k => v if !contains("
-                + UnitValue.of(BACKEND_LOGINS).hcl() + ", k) }, { profile = role })";
+        String swapped = withProfile("c", "role");
         // A conditional would convert both configurations to one type, so a tuple is indexed instead.
         return "[for b, c in { (" + source.argument("backend") + ") = " + source.argument("config")
                 + " } : [for role in [reverse(concat([\"\"], " + roles + "))[0]] : [c, " + swapped

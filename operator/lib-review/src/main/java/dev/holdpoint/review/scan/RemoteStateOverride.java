@@ -9,11 +9,13 @@ import dev.holdpoint.ports.Stalled;
 import dev.holdpoint.ports.state.UpstreamStates;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -32,9 +34,25 @@ public final class RemoteStateOverride {
     /** The override files for a tree that the scan did not refuse; none unless an upstream has an address. */
     public static List<TreeEntry> files(Tree tree, StackSpec stack) {
         SortedMap<String, String> upstreams = addresses(stack);
-        if (upstreams.isEmpty()) {
-            return List.of();
-        }
+        return upstreams.isEmpty() ? List.of() : files(tree, stack, source -> block(source, upstreams, stack));
+    }
+
+    /**
+     * The override files for an engine outside Holdpoint, which reads upstreams from their buckets.
+     *
+     * @param profiles by address, the AWS profile that takes the place of a remote state's own login
+     */
+    public static List<TreeEntry> withProfiles(Tree tree, StackSpec stack, SortedMap<String, String> profiles) {
+        return profiles.isEmpty()
+                ? List.of()
+                : files(tree, stack, source -> {
+                    String profile = lookup(source, profiles, stack);
+                    return header(source) + "config = [" + config(source, stack) + ", "
+                            + AwsRoleOverride.withProfile(source.argument("config"), profile) + choice(profile) + "}\n";
+                });
+    }
+
+    private static List<TreeEntry> files(Tree tree, StackSpec stack, Function<DataSourceText, String> block) {
         List<TreeEntry> files = new ArrayList<>();
         int room = Tree.MAX_FILE;
         for (Map.Entry<String, SortedMap<String, byte[]>> module :
@@ -44,7 +62,7 @@ public final class RemoteStateOverride {
             for (String name : module.getValue().keySet()) {
                 byte[] content = module.getValue().get(name);
                 for (DataSourceText source : DataSourceText.in(name, content, TYPE)) {
-                    text.append(block(source, upstreams, stack));
+                    text.append(block.apply(source));
                     if (text.length() > room) {
                         throw new Stalled(folder + name + ":" + source.line() + ": the configuration has too many "
                                 + TYPE + " blocks to redirect; use for_each instead");
@@ -77,32 +95,56 @@ public final class RemoteStateOverride {
         return stacks;
     }
 
-    /** A conditional would convert both configurations to one type, so a tuple is indexed instead. */
     private static String block(DataSourceText source, Map<String, String> upstreams, StackSpec stack) {
+        String file = lookup(source, stateFiles(upstreams), stack);
+        return header(source)
+                + "backend = [" + source.argument("backend") + ", \"local\"" + choice(file)
+                + "config = [" + config(source, stack) + ", { path = pathexpand(\"~/${" + file + "}\") }" + choice(file)
+                + "workspace = [" + source.argument("workspace") + ", null" + choice(file)
+                + "}\n";
+    }
+
+    private static String header(DataSourceText source) {
+        return "data \"" + TYPE + "\" " + DataSourceText.quoted(source.name()) + " {\n";
+    }
+
+    /** The engine reads this file after the one for roles, and replaces whole arguments. */
+    private static String config(DataSourceText source, StackSpec stack) {
+        return AwsRoles.areListed(stack) ? AwsRoleOverride.config(source) : source.argument("config");
+    }
+
+    /** A conditional would convert both configurations to one type, so a tuple is indexed instead. */
+    private static String choice(String found) {
+        return "][" + found + " == \"\" ? 0 : 1]\n";
+    }
+
+    /** An expression for the value at the data source's address, or else an empty string. */
+    private static String lookup(DataSourceText source, Map<String, String> byAddress, StackSpec stack) {
         String given = "{\nbackend = " + source.argument("backend") + "\nconfig = " + source.argument("config")
                 + "\nworkspace = coalesce(" + source.argument("workspace") + ", \"default\")\nroot = abspath(\""
                 + toRoot(stack) + "\")\n}";
-        // The engine reads this file after the one for roles, and replaces whole arguments.
-        String config = AwsRoles.areListed(stack) ? AwsRoleOverride.config(source) : source.argument("config");
-        String table = table(upstreams);
-        String former = upstreams.keySet().stream().anyMatch(it -> it.contains("/env:/"))
+        String table = object(byAddress);
+        String former = byAddress.keySet().stream().anyMatch(it -> it.contains("/env:/"))
                 ? "lookup(" + table + ", " + RemoteStateAddress.FORMER_EXPRESSION + ", \"\")"
                 : "\"\"";
-        String file = "[for r in [" + given + "] : lookup(" + table + ", " + RemoteStateAddress.EXPRESSION + ", "
-                + former + ")][0]";
-        String choice = "][" + file + " == \"\" ? 0 : 1]\n";
-        return "data \"" + TYPE + "\" " + DataSourceText.quoted(source.name()) + " {\n"
-                + "backend = [" + source.argument("backend") + ", \"local\"" + choice
-                + "config = [" + config + ", { path = pathexpand(\"~/${" + file + "}\") }" + choice
-                + "workspace = [" + source.argument("workspace") + ", null" + choice
-                + "}\n";
+        return "[for r in [" + given + "] : lookup(" + table + ", " + RemoteStateAddress.EXPRESSION + ", " + former
+                + ")][0]";
     }
 
     /** An HCL object with the path of each upstream's state, from the engine's home folder. */
     public static String table(Map<String, String> upstreams) {
-        return upstreams.entrySet().stream()
-                .map(upstream -> DataSourceText.quoted(upstream.getKey()) + " = "
-                        + DataSourceText.quoted(UpstreamStates.file(upstream.getValue())))
+        return object(stateFiles(upstreams));
+    }
+
+    private static Map<String, String> stateFiles(Map<String, String> upstreams) {
+        Map<String, String> files = new LinkedHashMap<>(upstreams);
+        files.replaceAll((address, stack) -> UpstreamStates.file(stack));
+        return files;
+    }
+
+    private static String object(Map<String, String> texts) {
+        return texts.entrySet().stream()
+                .map(it -> DataSourceText.quoted(it.getKey()) + " = " + DataSourceText.quoted(it.getValue()))
                 .collect(Collectors.joining(", ", "{", "}"));
     }
 
