@@ -9,8 +9,12 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.Mappers;
 import dev.holdpoint.cli.adopt.WriteBackArguments;
 import dev.holdpoint.ports.backend.S3Backend;
+import dev.holdpoint.ports.backend.StateAccount;
 import dev.holdpoint.ports.state.StateBackend;
+import dev.holdpoint.review.scan.AwsRoles;
 import dev.holdpoint.settings.edit.SettingsYaml;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -45,10 +49,24 @@ final class NextVersion {
         StackSpec spec = next.getSpec();
         spec.observe = new ObserveSpec();
         spec.observe.backend = "s3";
-        spec.observe.config = WriteBackArguments.arguments(backend.forReading().config());
+        Map<String, String> address = new HashMap<>(backend.forReading().config());
+        profileInAccountOf(backend, spec).ifPresent(name -> address.put("profile", name));
+        spec.observe.config = WriteBackArguments.arguments(address);
         spec.existingState = null;
         spec.capabilities = Objects.requireNonNullElseGet(spec.capabilities, CapabilitiesSpec::new);
         return next;
+    }
+
+    /** A backend that shares a provider's profile has no role of its own for plans, and {@code spec.backend} keeps no profile. */
+    private static Optional<String> profileInAccountOf(S3Backend backend, StackSpec spec) {
+        Optional<String> account = backend.role().flatMap(StateAccount::ofRole);
+        return account.isEmpty() || account.equals(StateAccount.ofRuns(spec))
+                ? Optional.empty()
+                : AwsRoles.profiles(spec).stream()
+                        .filter(it -> !StateBackend.isStateProfile(it) && !AwsRoles.isArn(it.name))
+                        .filter(it -> account.equals(StateAccount.ofRole(it.planRole)))
+                        .map(it -> it.name)
+                        .findFirst();
     }
 
     static boolean hasSecretArguments(StackSpec spec) {
