@@ -120,13 +120,55 @@ class InitAwsRolesTest {
                 .doesNotContain(DNS, "runs-plan");
     }
 
+    private static String backend(String key, String region, String more) {
+        return "terraform {\n  backend \"s3\" {\n    bucket = \"states\"\n    key = \"%s\"\n    region = \"%s\"\n%s\n  }\n}\n"
+                .formatted(key, region, more);
+    }
+
+    /** The printed command replaces the role's whole policy, and a trust policy has one statement of that name. */
+    @Test
+    void a_later_stack_keeps_the_earlier_ones_in_the_policies_of_the_teams_roles() throws IOException {
+        push(Map.of("web/main.tf", provider("shop", BUILDER) + backend("web", "eu-west-1", "")));
+        done(init("--write-back", "--aws-account=222222222222"));
+
+        push(Map.of("mail/main.tf", provider("shop", BUILDER) + backend("mail", "eu-west-1", "")));
+        done(init("--write-back", "--aws-account=222222222222"));
+
+        assertThat(pc.folder.root().resolve("team-roles-mail.txt"))
+                .content()
+                .contains(
+                        "It replaces the earlier one",
+                        "runs-apply:web",
+                        "runs-apply:mail",
+                        ":::states/web",
+                        ":::states/mail");
+
+        push(Map.of("zone/main.tf", "resource \"terraform_data\" \"a\" {}\n" + backend("zone", "eu-west-1", "")));
+        done(init("--write-back", "--aws-account=222222222222"));
+
+        assertThat(pc.folder.root().resolve("team-roles-zone.txt"))
+                .content()
+                .contains("--role-name builder", ":::states/web", ":::states/mail", ":::states/zone")
+                .doesNotContain("trust policy");
+    }
+
+    @Test
+    void the_region_of_a_backend_does_not_become_code_of_the_roles() throws IOException {
+        push(Map.of(
+                "web/main.tf",
+                provider("shop", BUILDER)
+                        + backend("web", "eu-west-1\\\"\\n  profile = \\\"other", "role_arn = \"" + DNS + "\"")));
+
+        Cli run = init("--observe");
+
+        assertThat(run.output().replaceAll("\\s+", " ")).contains("is not the name of a region");
+        assertThat(run.exit()).isNotZero();
+        assertThat(AwsModule.all(pc.folder)).isEmpty();
+    }
+
     @Test
     void an_observing_stack_gets_nothing_that_can_write_and_its_cutover_adds_no_administrator() throws IOException {
-        push(
-                Map.of(
-                        "web/main.tf",
-                        provider("shop", BUILDER)
-                                + "terraform {\n  backend \"s3\" {\n    bucket = \"states\"\n    key = \"web\"\n    region = \"eu-west-1\"\n  }\n}\n"));
+        push(Map.of("web/main.tf", provider("shop", BUILDER) + backend("web", "eu-west-1", "")));
 
         String said = done(init("--observe", "--aws-account=222222222222"));
 

@@ -80,6 +80,10 @@ public final class WriteBackArguments {
             if (value.matches("(?s).*[${}].*") || !value.equals(SecretHints.withoutCredentials(value))) {
                 throw new Stalled("the backend's " + name + " has no plain value");
             }
+            if (value.matches("(?s).*[*?].*")) {
+                throw new Stalled(
+                        "the backend's " + name + " has * or ?, which the roles' policies would read as a wildcard");
+            }
         });
         BackendSpec spec = new BackendSpec();
         spec.type = "s3";

@@ -145,10 +145,8 @@ record StateMove(List<MovingStack> stacks, Workplace user, UserTerminal terminal
                     .orElse("The old backend has no resources."));
         }
         readOnly(frozen, "Unless you have done so, make the old backend read-only.");
-        List<String> denial = stacks.stream().anyMatch(MovingStack::writesBack)
-                ? stacks.getFirst().cluster().teamRoles(List.of()).denial()
-                : List.of();
-        denial.forEach(terminal::say);
+        List<String> names = stacks.stream().map(MovingStack::name).toList();
+        stacks.getFirst().cluster().teamRoles(names).denial(names).forEach(terminal::say);
         terminal.say(
                 "Next: open a pull request, and let Holdpoint merge it. `holdpoint doctor` lists what is left to do before production.");
     }

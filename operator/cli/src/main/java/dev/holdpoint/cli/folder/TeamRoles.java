@@ -60,10 +60,6 @@ public record TeamRoles(Map<String, StackSpec> stacks) {
         return users;
     }
 
-    public boolean isEmpty() {
-        return users().isEmpty();
-    }
-
     /** The roles of these stacks, each with all the stacks that apply as it. */
     private SortedMap<String, Set<String>> usersBeside(Collection<String> some) {
         SortedMap<String, Set<String>> users = users();
@@ -71,12 +67,7 @@ public record TeamRoles(Map<String, StackSpec> stacks) {
         return users;
     }
 
-    /** The statement for each role's trust policy. */
-    public List<String> trust(Optional<String> issuer) {
-        return trust(stacks.keySet(), issuer);
-    }
-
-    /** The same for the roles of some stacks. */
+    /** The statement for the trust policy of each role of these stacks. */
     public List<String> trust(Collection<String> some, Optional<String> issuer) {
         List<String> lines = new ArrayList<>();
         usersBeside(some).forEach((role, names) -> {
@@ -120,14 +111,18 @@ public record TeamRoles(Map<String, StackSpec> stacks) {
                         .orElse(stack);
     }
 
-    /** The commands that deny the states which Holdpoint writes back to each role; none if there are no such states. */
-    public List<String> denial() {
+    /**
+     * The commands that deny the states which Holdpoint writes back, once these stacks apply. Each replaces a role's whole denial. A new
+     * state concerns every role, and a stack without one only its own roles.
+     */
+    public List<String> denial(Collection<String> some) {
         List<String> states = states(Set.of());
+        Set<String> roles = (states.equals(states(some)) ? usersBeside(some) : users()).keySet();
         List<String> lines = new ArrayList<>();
-        if (!states.isEmpty() && !isEmpty()) {
+        if (!states.isEmpty() && !roles.isEmpty()) {
             lines.add(
                     "Applies run an agent's code as your own roles, so deny them the states that Holdpoint writes back.");
-            users().keySet().forEach(role -> lines.addAll(List.of(heading(role), denial(role, states))));
+            roles.forEach(role -> lines.addAll(List.of(heading(role), denial(role, states))));
         }
         return lines;
     }

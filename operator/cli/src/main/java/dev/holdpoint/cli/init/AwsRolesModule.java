@@ -13,7 +13,9 @@ import dev.holdpoint.cli.host.Programs;
 import dev.holdpoint.cli.init.CloudAnswers.Pair;
 import dev.holdpoint.cli.settings.SettingsReader;
 import dev.holdpoint.core.digest.Sha256;
+import dev.holdpoint.core.text.Excerpt;
 import dev.holdpoint.ports.backend.S3Backend;
+import dev.holdpoint.review.text.Sentences;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,15 +84,21 @@ final class AwsRolesModule {
     }
 
     /** Writes what the team's own roles need before these new stacks can apply. A stack that observes gets that at its cutover. */
-    void addTeamRoles(Map<String, StackSpec> stacks) {
-        TeamRoles own = new TeamRoles(stacks);
-        if (!observe && !own.isEmpty()) {
+    void addTeamRoles(Map<String, StackSpec> stacks, Map<String, StackSpec> earlier) {
+        if (observe) {
+            return;
+        }
+        Map<String, StackSpec> applying = new TreeMap<>(earlier);
+        applying.values().removeIf(StackSpec::observes);
+        applying.putAll(stacks);
+        TeamRoles own = new TeamRoles(applying);
+        List<String> lines =
+                new ArrayList<>(own.trust(stacks.keySet(), issuer.or(() -> TeamRoles.issuer(AwsModule.all(folder)))));
+        lines.addAll(own.denial(stacks.keySet()));
+        if (!lines.isEmpty()) {
             Path file = folder.root().resolve("team-roles-" + new TreeSet<>(stacks.keySet()).getFirst() + ".txt");
-            Optional<String> known = issuer.or(() -> TeamRoles.issuer(AwsModule.all(folder)));
-            List<String> lines = new ArrayList<>(own.trust(known));
-            lines.addAll(own.denial());
             files.put(file, String.join("\n", lines) + "\n");
-            steps.put(file, "Let applies use your own AWS roles, as " + file + " says.");
+            steps.put(file, "Edit the policies of your own AWS roles, as " + file + " says.");
         }
     }
 
@@ -224,6 +232,12 @@ final class AwsRolesModule {
                 || (Files.exists(main) && !SettingsReader.text(main).contains("[\"" + account + "\"]"));
         Path module = taken || Files.exists(other) ? other : first;
         if (!Files.exists(module.resolve("main.tf"))) {
+            // A backend's region comes from the repository, and an administrator applies this file.
+            if (!region.matches("[\\w.-]+")) {
+                throw UserError.badInputLine("the backend of a state in AWS account " + account + " has the region "
+                        + Sentences.visible(Excerpt.of(region, 64))
+                        + ", which is not the name of a region; correct it in the repository");
+            }
             if (!issuerSought) {
                 issuer = ClusterIssuer.find(context);
                 issuerSought = true;

@@ -44,6 +44,7 @@ final class CloudIdentities {
     private final InitContext context;
     private final CloudAnswers answers;
     private final List<StackSpec> earlier;
+    private final Map<String, StackSpec> earlierByName;
     private final AwsRolesModule roles;
     private final AssumedRoles assumed;
     private final StateAccess states;
@@ -53,19 +54,25 @@ final class CloudIdentities {
     private final Set<String> warnings = new LinkedHashSet<>();
 
     /** @param earlier the folder's stacks that have a trusted signature */
-    CloudIdentities(InitContext context, InstallFolder folder, List<StackSpec> earlier, boolean observe) {
+    CloudIdentities(InitContext context, InstallFolder folder, Map<String, StackSpec> earlier, boolean observe) {
         this.observe = observe;
         this.context = context;
-        this.earlier = earlier;
+        this.earlier = List.copyOf(earlier.values());
+        this.earlierByName = earlier;
         this.answers = new CloudAnswers(context, observe);
         this.assumed = new AssumedRoles(context);
         this.roles = new AwsRolesModule(context, folder, observe);
-        this.states = new StateAccess(new StateAccounts(context, answers, profiles::add), roles, folder, earlier);
+        this.states = new StateAccess(new StateAccounts(context, answers, profiles::add), roles, folder, this.earlier);
     }
 
     /** Whether the new stacks only plan, and so need no identity for applies. */
     boolean observe() {
         return observe;
+    }
+
+    /** See {@link AwsRolesModule#addTeamRoles}. */
+    void addTeamRoles(Map<String, StackSpec> added) {
+        roles.addTeamRoles(added, earlierByName);
     }
 
     StateAccess states() {

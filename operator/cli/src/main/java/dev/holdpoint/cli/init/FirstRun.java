@@ -121,7 +121,7 @@ final class FirstRun {
                         options.observe,
                         team.isSolo(),
                         downloads,
-                        new CloudIdentities(context, folder, List.of(), options.observe),
+                        new CloudIdentities(context, folder, Map.of(), options.observe),
                         new WriteBackChoice(context, List.of())),
                 List.of());
         if (stacks.stacks().isEmpty() && !stacks.report().stacks().isEmpty()) {

@@ -23,6 +23,7 @@ import dev.holdpoint.settings.CanonicalSettings;
 import dev.holdpoint.settings.edit.DocumentSignatures;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,8 +79,7 @@ final class LaterRun {
                 name,
                 known.stream()
                         .filter(this::isTrusted)
-                        .map(InfrastructureStack::getSpec)
-                        .filter(spec -> name.equals(spec.repository))
+                        .filter(it -> name.equals(it.getSpec().repository))
                         .toList());
         stacks = NewStacks.find(context, folder, repository.getSpec(), login, template, known);
     }
@@ -123,7 +123,14 @@ final class LaterRun {
 
     /** New stacks get what all trusted earlier ones have in common. */
     static NewStacks.Template template(
-            InitContext context, InstallFolder folder, Roster roster, String repository, List<StackSpec> earlier) {
+            InitContext context,
+            InstallFolder folder,
+            Roster roster,
+            String repository,
+            List<InfrastructureStack> trusted) {
+        Map<String, StackSpec> byName = new LinkedHashMap<>();
+        trusted.forEach(it -> byName.putIfAbsent(it.getMetadata().getName(), it.getSpec()));
+        List<StackSpec> earlier = List.copyOf(byName.values());
         List<String> requesters = earlier.isEmpty()
                 ? List.of(StarterFiles.AGENTS + "*")
                 : requesters(earlier.getFirst()).stream()
@@ -148,7 +155,7 @@ final class LaterRun {
                 observe,
                 roster.isSolo(),
                 DownloadSources.of(context, earlier),
-                new CloudIdentities(context, folder, earlier, observe),
+                new CloudIdentities(context, folder, byName, observe),
                 new WriteBackChoice(context, earlier));
     }
 

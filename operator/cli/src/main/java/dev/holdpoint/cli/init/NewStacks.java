@@ -196,9 +196,8 @@ record NewStacks(
         cloud.checkFlags(preview.drafts().stream()
                 .map(draft -> draft.stack().name())
                 .collect(Collectors.toCollection(TreeSet::new)));
-        cloud.roles()
-                .addTeamRoles(supported.stream()
-                        .collect(Collectors.toMap(it -> it.stack().name(), Adoption.DraftedStack::spec)));
+        cloud.addTeamRoles(
+                supported.stream().collect(Collectors.toMap(it -> it.stack().name(), Adoption.DraftedStack::spec)));
         Catalog catalog = CatalogFiles.load();
         Map<String, GuardSpec> guards = new LinkedHashMap<>();
         supported.forEach(draft -> draft.guard()

@@ -2,7 +2,6 @@ package dev.holdpoint.cli.init;
 
 import dev.holdpoint.api.ChangeRepository;
 import dev.holdpoint.api.InfrastructureStack;
-import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.Stage;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserSession;
@@ -135,10 +134,7 @@ public final class StackAddCommand extends DraftCommand {
                         folder,
                         ledger.inForce().roster(),
                         repository.getMetadata().getName(),
-                        known.stream()
-                                .map(InfrastructureStack::getSpec)
-                                .filter(StackSpec::active)
-                                .toList()),
+                        known.stream().filter(it -> it.getSpec().active()).toList()),
                 known);
     }
 

@@ -1,6 +1,7 @@
 package dev.holdpoint.cli.adopt;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -19,6 +20,20 @@ final class WriteBackArgumentsTest {
     void a_key_counts_only_with_encrypt_as_in_the_engines() {
         assertThat(signed(Map.of("kms_key_id", "key"))).doesNotContainKey("kms_key_id");
         assertThat(signed(Map.of("kms_key_id", "key", "encrypt", "true"))).containsKey("kms_key_id");
+    }
+
+    @Test
+    void a_key_that_a_policy_would_read_as_a_wildcard_is_refused() {
+        assertThatThrownBy(() -> signed(Map.of("key", "*"))).hasMessageContaining("key has * or ?");
+        assertThatThrownBy(() -> signed(Map.of("dynamodb_table", "lock?")))
+                .hasMessageContaining("dynamodb_table has * or ?");
+    }
+
+    @Test
+    void the_tags_that_write_back_drops_are_noticed() {
+        assertThat(WriteBackArguments.hasTags(Map.of("state_tags.keep", "long")))
+                .isTrue();
+        assertThat(WriteBackArguments.hasTags(Map.of("key", "state_tags"))).isFalse();
     }
 
     @Test

@@ -277,6 +277,22 @@ final class WriteBackCutoverTest {
     }
 
     @Test
+    void a_state_without_an_object_at_its_address_stops_the_cutover() throws IOException {
+        bucket.removeContext("/shop-state/prod.tfstate");
+        bucket.createContext("/shop-state/prod.tfstate", request -> {
+            byte[] missing = "<Error><Code>NoSuchKey</Code></Error>".getBytes(StandardCharsets.UTF_8);
+            request.sendResponseHeaders(404, missing.length);
+            request.getResponseBody().write(missing);
+            request.close();
+        });
+
+        expect(
+                Exit.STALLED,
+                shop.cutover("", Shop.STACK, "--write-back"),
+                "the engine finds a state, but there is no object s3://shop-state/prod.tfstate");
+    }
+
+    @Test
     void a_script_gets_no_write_back_unless_it_asks() throws IOException {
         expect(Exit.BAD_INPUT, shop.cutover("", "--undo", Shop.STACK), "has no spec.backend");
         expect(
