@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** A release whose files are in {@code compat/}, with the first roster, the head and the length of its ledger. */
-record ReleasedData(String commit, String root, String head, int entries) {
-    static List<ReleasedData> all() {
+public record ReleasedData(String commit, String root, String head, int entries) {
+    public static List<ReleasedData> all() {
         return List.of(
                 new ReleasedData(
                         "f4f5efe1",
@@ -39,7 +39,11 @@ record ReleasedData(String commit, String root, String head, int entries) {
                         123));
     }
 
-    Path file(String name) {
+    public static ReleasedData of(String commit) {
+        return all().stream().filter(it -> it.commit.equals(commit)).findFirst().orElseThrow();
+    }
+
+    public Path file(String name) {
         return Path.of(System.getProperty("holdpoint.root"), "operator/app/src/test/resources/compat", commit, name);
     }
 }

@@ -19,8 +19,6 @@ import dev.holdpoint.core.ledger.Decided;
 import dev.holdpoint.core.ledger.EditSearch;
 import dev.holdpoint.core.ledger.Entry;
 import dev.holdpoint.core.ledger.History;
-import dev.holdpoint.core.ledger.PlanApproved;
-import dev.holdpoint.core.ledger.Proven;
 import dev.holdpoint.core.ledger.RejectionRules;
 import dev.holdpoint.core.ledger.Rejections;
 import dev.holdpoint.core.ledger.RevisionChain;
@@ -104,7 +102,11 @@ final class ReleasedDataTest {
     /** That release applied a change after a rebase had ended its rejection, so the edit is on the base branch and was never lifted. */
     @Test
     void the_ignored_rejection_of_an_old_release_blocks_no_other_pull_request() throws Clone.Odd {
-        var proven = prove("646d7d61");
+        cloneLedger(ReleasedData.of("646d7d61"));
+        Clone clone = new Clone(folder.resolve("clone"));
+        var proven = (LedgerProof.Result.Sound)
+                new LedgerInClone(clone, clone.ledger("origin").orElseThrow())
+                        .prove(new LedgerProof(Optional.empty()), Optional.empty());
         List<VoteContext> rejected = proven.history().proven().stream()
                 .filter(it -> it.fact() instanceof Decided decided && decided.decision() == Decision.REJECT)
                 .flatMap(it -> it.poll().stream())
@@ -123,42 +125,6 @@ final class ReleasedDataTest {
                                                 .orElseThrow())
                                 .concerning(Instant.EPOCH))
                         .isEmpty());
-    }
-
-    /** In that release, entry 101 approved a change that took the edit of entry 99 to production. Here the upgrade comes before that. */
-    @Test
-    void a_rejection_that_is_open_during_the_upgrade_follows_the_edit_that_staging_applied() throws Clone.Odd {
-        var proven = prove("2181a607");
-        List<Proven> entries = proven.history().proven().stream()
-                .filter(it -> it.entry().number() <= 101)
-                .toList();
-        VoteContext carrier = entries.getLast().poll().orElseThrow();
-        String staged =
-                ((PlanApproved) entries.get(94).fact()).template().subject().changeCommit();
-
-        assertThat(new RejectionRules(
-                                new Rejections(entries),
-                                carrier,
-                                new RevisionChain("", Set.of(), Set.of(19L), Set.of("prod")),
-                                () -> PlannedResources.ANY,
-                                (files, commits) -> commits.contains(staged)
-                                        ? new EditSearch.Found(List.of(staged), true)
-                                        : EditSearch.Found.NOWHERE,
-                                proven.settings().rosterAt(Long.MAX_VALUE).orElseThrow())
-                        .concerning(entries.getLast().entry().time()))
-                .singleElement()
-                .matches(it -> it.blocks() && it.followed() && it.pullRequest().equals(Optional.of(18L)));
-    }
-
-    private LedgerProof.Result.Sound prove(String release) throws Clone.Odd {
-        cloneLedger(ReleasedData.all().stream()
-                .filter(it -> it.commit().equals(release))
-                .findFirst()
-                .orElseThrow());
-        Clone clone = new Clone(folder.resolve("clone"));
-        return (LedgerProof.Result.Sound)
-                new LedgerInClone(clone, clone.ledger("origin").orElseThrow())
-                        .prove(new LedgerProof(Optional.empty()), Optional.empty());
     }
 
     private void cloneLedger(ReleasedData release) {
