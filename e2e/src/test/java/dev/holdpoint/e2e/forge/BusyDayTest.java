@@ -22,8 +22,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -53,9 +51,9 @@ class BusyDayTest extends OnRandomDay {
                 : Stream.of(given.split(",")).mapToInt(Integer::parseInt);
     }
 
+    /** One day at a time: a process that one thread starts while another copies its engine makes that copy "Text file busy". */
     @ParameterizedTest
     @MethodSource("seeds")
-    @Execution(ExecutionMode.CONCURRENT)
     void a_long_day_loses_no_edit_and_no_decision(int seed) throws Throwable {
         day(
                 "seed " + seed,

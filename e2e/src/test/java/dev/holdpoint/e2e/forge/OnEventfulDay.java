@@ -118,7 +118,13 @@ abstract class OnEventfulDay extends OnBusyDay {
             approveOnce(parts, signed);
             awaitSoak(parts);
         }
-        shop.world.now = shop.world.now.plus(SOAK);
+        pass(SOAK);
+    }
+
+    /** The forge's clock moves too, or it would date an approval before the plan that it follows. */
+    private void pass(Duration time) {
+        shop.world.now = shop.world.now.plus(time);
+        hosted.advance(time);
     }
 
     /** Ada and Ben sign each round that they have not signed yet. */
@@ -141,7 +147,7 @@ abstract class OnEventfulDay extends OnBusyDay {
         if (some.stream()
                 .map(InfrastructureChange::getStatus)
                 .anyMatch(it -> it != null && it.waiting != null && it.waiting.reason.equals("Staging"))) {
-            shop.world.now = shop.world.now.plus(SOAK.dividedBy(2));
+            pass(SOAK.dividedBy(2));
         }
     }
 
