@@ -106,7 +106,10 @@ class RejectedEditTest extends OnStaging {
         assertThat(awaitComment(rejected, "edit stays on `main`")).contains("next change of `prod`", "git revert");
         endTheSoak();
 
-        stacks.workUntil("the change for unapplied commits", () -> unapplied().isPresent());
+        stacks.workUntil("the change for unapplied commits", () -> {
+            stacks.watchBaseBranch();
+            return unapplied().isPresent();
+        });
         long opened = unapplied().orElseThrow();
         awaitCounted(opened);
         review("carl", opened, APPROVE);
@@ -206,6 +209,11 @@ class RejectedEditTest extends OnStaging {
     void the_apply_pod_stops_a_plan_that_had_its_order_before_the_rejection() throws Exception {
         installStaging("stage", "1h");
         long rejected = staged("unwanted", UNWANTED);
+        // Carl's approval would apply the follow-up as soon as the soak ends.
+        hosted.dismiss("carl", rejected);
+        stacks.workUntil(
+                "the dismissal",
+                () -> open(rejected).getFirst().getStatus().message.contains("0 of 1"));
         endTheSoak();
         long other = openEdit("dora", "other", "prod/other.tf", OTHER);
         awaitCounted(other);
@@ -217,7 +225,7 @@ class RejectedEditTest extends OnStaging {
         awaitComment(rejected, "`ben` rejected this pull request");
         stacks.playing = run -> true;
 
-        awaitComment(other, "**Failed**", "rejected by ben");
+        awaitComment(other, "**Failed**", "rejected by ben in pull request " + rejected + ", whose edit");
         assertThat(stacks.state("prod")).doesNotContain("unwanted");
     }
 

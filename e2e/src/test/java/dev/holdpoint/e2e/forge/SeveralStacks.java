@@ -318,6 +318,11 @@ final class SeveralStacks {
                 .forEach(this::reconcile);
     }
 
+    /** The operator opens changes for unapplied commits, which {@link #poll} leaves out. */
+    void watchBaseBranch() {
+        act(RunRoles.OPERATOR, controller.baseBranches());
+    }
+
     /** The informers show the cluster as it is now, and nothing later until {@link #informerLag} is set again. */
     void freezeInformers() {
         objects.refresh(Duration.ZERO);

@@ -155,6 +155,8 @@ final class AttestObserver {
                 apply,
                 intent,
                 context.pause(),
+                late.flatMap(
+                        count -> RejectionReport.whyStopped(count.rejections().named())),
                 parts.stops().view(context, round));
         return new AttestorObservation.Ordered(snapshot, context, plan, approved, late);
     }

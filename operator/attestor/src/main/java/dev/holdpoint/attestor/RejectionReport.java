@@ -56,6 +56,20 @@ final class RejectionReport {
                         .collect(Collectors.joining());
     }
 
+    /** Why an apply pod stopped. The author of another pull request has no other way to learn which rejection that was. */
+    static Optional<String> whyStopped(List<Rejection> named) {
+        return named.stream()
+                .filter(Rejection::blocks)
+                .findFirst()
+                .map(it -> "rejected by " + it.person()
+                        + (it.followed()
+                                ? it.pullRequest()
+                                                .map(number -> " in pull request " + number)
+                                                .orElse(" in another change")
+                                        + ", whose edit is on the base branch and in this plan"
+                                : ""));
+    }
+
     private static RejectionStatus status(Rejection rejection, ChangeContext context, RoundJudge.Counted count) {
         ApprovalStatement rejected = rejection.poll().template();
         boolean own = rejected.subject().uid().equals(context.uid());

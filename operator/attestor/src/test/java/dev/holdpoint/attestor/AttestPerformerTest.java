@@ -233,7 +233,15 @@ class AttestPerformerTest {
         AttestSnapshot snapshot = phase == FlowPhase.APPLYING
                 ? new AttestSnapshot.Applying(Optional.of(7L), false, false, run, stop)
                 : new AttestSnapshot.Ordered(
-                        7, StackMode.ENFORCE, false, 0, run, Optional.of("a-pod"), Optional.empty(), stop);
+                        7,
+                        StackMode.ENFORCE,
+                        false,
+                        0,
+                        run,
+                        Optional.of("a-pod"),
+                        Optional.empty(),
+                        Optional.empty(),
+                        stop);
         AttestorObservation seen = new AttestorObservation.WithoutContext(snapshot, change);
         ChangeStatus status = new ChangeStatus();
         Observers.performer(

@@ -92,6 +92,7 @@ public sealed interface AttestSnapshot {
      * @param unrecorded how many approvals and rejections arrived after the order and are not in the ledger yet
      * @param intent the pod that the ledger lets claim the order
      * @param heldBack why that pod may not take the lock
+     * @param rejected names the rejections for which that pod stops
      */
     record Ordered(
             long order,
@@ -101,6 +102,7 @@ public sealed interface AttestSnapshot {
             ApplyRun apply,
             Optional<String> intent,
             Optional<Hold> heldBack,
+            Optional<String> rejected,
             StopView stop)
             implements AttestSnapshot {
         @Override

@@ -121,6 +121,7 @@ final class OrderFlow {
                         : nothingDone(seen.stop()
                                 .recorded()
                                 .map(StopView.Stop::words)
+                                .or(seen::rejected)
                                 .orElse("the apply run ended before it took the lock"));
         };
     }

@@ -207,6 +207,7 @@ final class Transcript {
                                 apply,
                                 Optional.ofNullable(f.get("intent")),
                                 expensive(f, "held").map(why -> new Hold(why, Actor.PLATFORM, WaitReason.PAUSE)),
+                                Optional.ofNullable(f.get("rejection")),
                                 stop(f));
             case APPLYING -> new AttestSnapshot.Applying(order, recorded, granted, apply, stop(f));
             case APPLIED, FAILED, WITHDRAWN, SUPERSEDED, EXPIRED, MERGED ->

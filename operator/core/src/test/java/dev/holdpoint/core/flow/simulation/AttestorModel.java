@@ -69,6 +69,7 @@ record AttestorModel(World world, Change change) {
                                 world.applyRun(change),
                                 Optional.of("pod").filter(any -> round.named),
                                 Optional.empty(),
+                                Optional.empty(),
                                 stop);
             case APPLYING ->
                 new AttestSnapshot.Applying(order, change.endRecorded, change.granted, world.applyRun(change), stop);
