@@ -247,6 +247,28 @@ class InitPoliciesTest {
                 .allMatch(role -> role.matches(".*-mail-(plan|state)"));
         assertThat(aws.whoMay("sts:AssumeRole", aws.role(backend), PLAIN)).containsExactly(attestor);
 
+        for (String account : List.of(SHOP, DNS, STATES)) {
+            assertThat(aws.whoMay(
+                            "sns:CreateTopic",
+                            new Resource("arn:aws:sns:eu-west-1:" + account + ":news", account, null),
+                            PLAIN))
+                    .as("who can change " + account)
+                    .containsExactlyInAnyOrderElementsOf(Stream.concat(
+                                    Stream.of(role(account, "emergency")),
+                                    switch (account) {
+                                        case SHOP ->
+                                            Stream.of("app", "mail", "net").map(it -> role(SHOP, it + "-apply"));
+                                        case DNS -> Stream.of(TEAM_ROLE);
+                                        default -> Stream.<String>empty();
+                                    })
+                            .toList());
+        }
+        assertThat(aws.whoMay("dynamodb:DeleteTable", TABLE, PLAIN)).isEmpty();
+        assertThat(aws.whoMay("iam:UpdateAssumeRolePolicy", new Resource(backend, STATES, null), PLAIN))
+                .isEmpty();
+        assertThat(aws.may(backend, "s3:ListBucket", object("otter-states", null), PLAIN))
+                .isTrue();
+
         // Before the team adds the bucket policy, and even if the bucket admits every account.
         JsonNode open =
                 policy("{\"Effect\": \"Allow\", \"Principal\": \"*\", \"Action\": \"s3:*\", \"Resource\": \"*\"}");
