@@ -291,6 +291,7 @@ class InitOnFakeForgesTest {
                 root,
                 "mail/terragrunt.hcl",
                 """
+                locals { domains = jsondecode(get_env("DOMAINS", "[]")) }
                 remote_state {
                   backend = "s3"
                   config  = { bucket = "otter-${get_env("TIER")}", key = "mail", region = "eu-north-1" }
@@ -302,7 +303,8 @@ class InitOnFakeForgesTest {
                 backend.formatted("prod"));
         try (GitLabRepository gitlab = gitLabWith(files)) {
             assertThat(init(gitlab, "--approver", "ada", "--observe").output())
-                    .contains("1 no file without --env: mail", "--env TIER=VALUE", "web: s3 prod/web");
+                    .contains("1 no file without --env: mail", "--env TIER=VALUE", "web: s3 prod/web")
+                    .doesNotContain("invalid text");
             pc.push(
                     gitlab.gitUrl(),
                     gitlab.token("ada"),

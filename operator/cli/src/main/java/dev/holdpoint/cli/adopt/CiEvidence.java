@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /** What the text of a repository's CI files says about all its root modules. No job is evaluated. */
 final class CiEvidence {
     private static final Pattern FILE = Pattern.compile(
-            "(?i)(?!\\.holdpoint/|atlantis\\.)(\\.[^/]+/.*|[^/]*|.*(pipeline|buildspec|cloudbuild).*)\\.ya?ml|(.*/)?[^/]*jenkinsfile[^/]*");
+            "(?i)(?!\\.holdpoint/|\\.devcontainer/|atlantis\\.)(\\.[^/]+/.*|[^/]*|.*(pipeline|buildspec|cloudbuild).*)\\.ya?ml|(.*/)?[^/]*jenkinsfile[^/]*");
     private static final Pattern VARIABLE = Pattern.compile("\\bTF_VAR_([A-Za-z_][\\w-]*)[\"']? *[:=]");
     private static final String COMMAND = " +(-\\S+ +)?(init|plan|apply)\\b";
     private static final Pattern TERRAFORM = Pattern.compile("(?<![\\w.-])terraform" + COMMAND

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Finds the backend that a Terragrunt unit sets with {@code remote_state}, or in a file that only a run can generate. */
@@ -36,7 +37,7 @@ record UnitBackend(RepositoryIndex index, StackDraft draft, TerragruntUnit unit)
         Map<String, String> environment = new HashMap<>();
         Objects.requireNonNullElse(draft.spec.terragrunt.env, List.<UnitVariable>of())
                 .forEach(it -> environment.put(it.name, it.value));
-        Optional<Backend> found = with(environment);
+        Optional<Backend> found = with(environment, draft.notes::add);
         if (observe && found.filter(it -> !it.isKnown()).isPresent()) {
             awaitEnvironment(environment);
         }
@@ -49,15 +50,13 @@ record UnitBackend(RepositoryIndex index, StackDraft draft, TerragruntUnit unit)
         unit.environmentNames().stream()
                 .filter(UnitEnvironment::canBeSet)
                 .forEach(name -> all.putIfAbsent(name, "any"));
-        if (with(all).filter(Backend::isKnown).isEmpty()) {
+        if (!isKnownWith(all)) {
             return;
         }
         draft.complete = false;
         for (String name : unit.environmentNames()) {
             Map<String, String> others = new HashMap<>(all);
-            if (!given.containsKey(name)
-                    && others.remove(name) != null
-                    && with(others).filter(Backend::isKnown).isEmpty()) {
+            if (!given.containsKey(name) && others.remove(name) != null && !isKnownWith(others)) {
                 draft.need(
                         NeedKind.VARIABLE,
                         name,
@@ -66,18 +65,23 @@ record UnitBackend(RepositoryIndex index, StackDraft draft, TerragruntUnit unit)
         }
     }
 
-    private UnitValue decode(String function, String text) {
+    /** The values are made up, so a text that they make invalid is no fault of the unit. */
+    private boolean isKnownWith(Map<String, String> environment) {
+        return with(environment, note -> {}).filter(Backend::isKnown).isPresent();
+    }
+
+    private static UnitValue decode(String function, String text, Consumer<String> notes) {
         return switch (DataFiles.decode(function, text)) {
             case Parsed.Ok<UnitValue>(var value) -> value;
             case Parsed.Bad<UnitValue>(var reason) -> {
-                draft.notes.add("The unit's " + function + " gets an invalid text (" + reason
+                notes.accept("The unit's " + function + " gets an invalid text (" + reason
                         + "), so its values are unknown.");
                 yield UnitValue.Special.UNKNOWN;
             }
         };
     }
 
-    private Optional<Backend> with(Map<String, String> environment) {
+    private Optional<Backend> with(Map<String, String> environment, Consumer<String> notes) {
         List<String> computed = unit.generated().stream()
                 .filter(it -> it.contents().isEmpty())
                 .map(TerragruntUnit.Generated::name)
@@ -85,7 +89,8 @@ record UnitBackend(RepositoryIndex index, StackDraft draft, TerragruntUnit unit)
         if (unit.backend().isEmpty() && computed.isEmpty()) {
             return Optional.empty();
         }
-        UnitOutline outline = UnitOutline.read(index::list, draft.spec.path, environment, this::decode);
+        UnitOutline outline = UnitOutline.read(
+                index::list, draft.spec.path, environment, (function, text) -> decode(function, text, notes));
         if (unit.backend().isPresent()) {
             // The scan's values include those from the defaults that the unit cannot be read without.
             Map<String, String> settings = new HashMap<>(RemoteStateAddress.settings(outline.backendConfig()));

@@ -31,7 +31,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Writes one root module per AWS account that creates the stacks' roles. Each stack has a file, so a later run only adds files. */
 final class AwsRolesModule {
@@ -313,7 +312,8 @@ final class AwsRolesModule {
             warnings.add((observe || arns.stream().noneMatch(arn -> arn.endsWith("-apply"))
                             ? "A new plan role can read most of the account, including its secrets. You can narrow it in "
                             : "A new apply role is an administrator, and a new plan role can read most of the account, including its secrets. You can narrow both in ")
-                    + modules.values().stream().map(Path::toString).collect(Collectors.joining(" and ")) + ".");
+                    + (modules.size() == 1 ? modules.values().iterator().next() : "each account's module of roles")
+                    + ".");
         }
         issuer.filter(ClusterIssuer::isPrivate)
                 .ifPresent(

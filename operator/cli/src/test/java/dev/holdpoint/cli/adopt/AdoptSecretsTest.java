@@ -51,17 +51,25 @@ final class AdoptSecretsTest extends InNewRepository {
     @Test
     void a_default_that_ci_overrides_is_a_need_unless_a_variable_file_wins() throws Exception {
         AdoptRun run = adopt(
-                "mail/main.tf", """
+                "mail/main.tf",
+                """
                 variable "db_password" { default = "changeme" }
                 variable "size" { default = 1 }
                 variable "zone" { default = "a" }
+                variable "laptop" { default = 0 }
                 resource "terraform_data" "a" {}
-                """, "mail/terraform.tfvars", "zone = \"b\"\n", ".github/workflows/apply.yml", """
+                """,
+                "mail/terraform.tfvars",
+                "zone = \"b\"\n",
+                ".github/workflows/apply.yml",
+                """
                 env:
                   TF_VAR_db_password: ${{ secrets.DB }}
                   TF_VAR_size: 3
                   TF_VAR_zone: c
-                """);
+                """,
+                ".devcontainer/compose.yml",
+                "environment:\n  TF_VAR_laptop: 1\n");
 
         assertThat(run.needs("mail")).containsExactly("variable size", "secret db_password");
     }
