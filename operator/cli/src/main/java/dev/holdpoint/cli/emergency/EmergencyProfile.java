@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** An AWS profile that a stack's engine needs, and the account whose emergency role it gets. */
 record EmergencyProfile(String name, Account account, Optional<String> region) {
@@ -91,18 +90,5 @@ record EmergencyProfile(String name, Account account, Optional<String> region) {
                                                 Optional.of(state.region())
                                                         .filter(it -> it.matches(AwsProfile.REGION)))))));
         return profiles;
-    }
-
-    /**
-     * The regions in which an account's emergency role may be taken, most likely first. The role's module has the region of the
-     * account's first stack, and the ledger does not say which that was.
-     */
-    static List<String> regions(Account account, List<EmergencyProfile> needed, List<SignedStack> all) {
-        return Stream.concat(needed.stream(), all.stream().flatMap(it -> of(it).stream()))
-                .filter(it -> it.account.equals(account))
-                .flatMap(it -> it.region.stream())
-                .filter(it -> it.matches(AwsProfile.REGION))
-                .distinct()
-                .toList();
     }
 }

@@ -5,8 +5,12 @@ import dev.holdpoint.cli.AwsCli;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.UserTerminal;
 import dev.holdpoint.core.text.Excerpt;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Assumes roles with one sign-in. AWS accepts an MFA code only once, so an IAM user trades it for a session that assumes all roles.
@@ -16,15 +20,24 @@ final class RoleSessions {
     private static final int MAX_SESSION_NAME = 64;
 
     private final UserTerminal terminal;
+    private final Function<EmergencyProfile.Account, Stream<String>> regions;
     private final String caller;
     private AwsCli login;
     private boolean mayAskForCode;
 
-    /** @param region any in which STS answers */
-    RoleSessions(AwsCli login, String region, UserTerminal terminal) {
+    /**
+     * @param regions in which each account's role may be taken, most likely first
+     * @param first the account whose region serves the requests that need no role
+     */
+    RoleSessions(
+            AwsCli login,
+            Function<EmergencyProfile.Account, Stream<String>> regions,
+            EmergencyProfile.Account first,
+            UserTerminal terminal) {
+        this.regions = regions;
         this.login = login;
         this.terminal = terminal;
-        AwsCli.Answer identity = login.run("sts", "get-caller-identity", "--region", region);
+        AwsCli.Answer identity = login.run("sts", "get-caller-identity", "--region", likelyRegion(first));
         if (!identity.ok()) {
             throw UserError.stalled("you are not signed in to AWS (" + identity.errors()
                     + "). Sign in, for example with `aws sso login`, and set AWS_PROFILE or pass --source-profile.");
@@ -33,8 +46,15 @@ final class RoleSessions {
         mayAskForCode = caller.contains(":user/");
     }
 
+    private String likelyRegion(EmergencyProfile.Account account) {
+        return regions.apply(account)
+                .findFirst()
+                .orElseThrow(() -> UserError.badInputLine("no stack names a region for the account " + account.id()
+                        + "; pass the region of its module of roles as --role-region"));
+    }
+
     /** The credentials of the role, from the first region that admits the caller. */
-    JsonNode assume(EmergencyProfile.Account account, String name, List<String> regions) {
+    JsonNode assume(EmergencyProfile.Account account, String name) {
         String role = account.role(name);
         if (caller.contains("::" + account.id() + ":assumed-role/" + name.substring(name.lastIndexOf('/') + 1) + "/")) {
             AwsCli.Answer held = login.run("configure", "export-credentials", "--format=process");
@@ -43,7 +63,12 @@ final class RoleSessions {
             }
         }
         String refusal = "";
-        for (String region : regions) {
+        List<String> tried = new ArrayList<>();
+        String likely = likelyRegion(account);
+        Iterator<String> candidates = regions.apply(account).iterator();
+        while (candidates.hasNext()) {
+            String region = candidates.next();
+            tried.add(region);
             AwsCli.Answer answer = login.run(
                     "sts",
                     "assume-role",
@@ -60,11 +85,11 @@ final class RoleSessions {
                 throw UserError.unavailable("cannot assume " + role + " in " + region + ": " + refusal);
             }
         }
-        if (mayAskForCode && enterCode(regions.getFirst())) {
-            return assume(account, name, regions);
+        if (mayAskForCode && enterCode(likely)) {
+            return assume(account, name);
         }
         throw UserError.stalled(
-                caller + " may not assume " + role + " in " + String.join(" or ", regions) + " ("
+                caller + " may not assume " + role + " in " + String.join(" or ", tried) + " ("
                         + refusal + ").\nThe role must trust you, and an IAM user needs an MFA device"
                         + " (docs/operate/emergencies.md#the-emergency-role). Pass --role if it has another name, and --role-region"
                         + " if its alarm is in another region. To apply with the login that you have, run `holdpoint stack inputs` with --own-login.");

@@ -5,7 +5,10 @@ import dev.holdpoint.api.EngineName;
 import dev.holdpoint.api.InfrastructureStack;
 import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.cli.UserError;
+import dev.holdpoint.cli.clone.Clone;
+import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.ports.backend.S3Backend;
+import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,6 +32,11 @@ record SignedStack(String name, StackSpec spec) {
                 .findFirst()
                 .orElseThrow(() -> UserError.badInputLine("this repository has no stack " + name + "; it has "
                         + all.stream().map(SignedStack::name).collect(Collectors.joining(", "))));
+    }
+
+    /** The stack's files at the clone's current commit. */
+    Tree.Reading files(Clone clone) {
+        return StaticScan.inputs(path -> clone.tree("HEAD", path), spec).tree();
     }
 
     String engine() {

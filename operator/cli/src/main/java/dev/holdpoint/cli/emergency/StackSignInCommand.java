@@ -11,7 +11,6 @@ import dev.holdpoint.cli.ledger.LedgerOptions;
 import dev.holdpoint.core.change.Tree;
 import dev.holdpoint.review.scan.AwsRoleOverride;
 import dev.holdpoint.review.scan.RemoteStateOverride;
-import dev.holdpoint.review.scan.StaticScan;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -86,34 +85,25 @@ public final class StackSignInCommand extends CliCommand {
             profiles.add(profile);
         });
         Map<String, String> overrides = overrides(stack, upstreams, local);
-        files.write(sessions(profiles, account -> regions(account, profiles, settings)), overrides);
+        RoleRegions known = new RoleRegions(stack, profiles, SignedStack.all(settings), local);
+        files.write(
+                sessions(profiles, account -> options.regions.isEmpty() ? known.of(account) : options.regions.stream()),
+                overrides);
         return Exit.DONE;
     }
 
-    private List<String> regions(
-            EmergencyProfile.Account account, List<EmergencyProfile> needed, SettingsSet settings) {
-        List<String> regions = options.regions.isEmpty()
-                ? EmergencyProfile.regions(account, needed, SignedStack.all(settings))
-                : options.regions;
-        if (regions.isEmpty()) {
-            throw UserError.badInputLine("no stack names a region for the account " + account.id()
-                    + "; pass the region of its module of roles as --role-region");
-        }
-        return regions;
-    }
-
     private Map<EmergencyProfile, JsonNode> sessions(
-            List<EmergencyProfile> profiles, Function<EmergencyProfile.Account, List<String>> regions) {
+            List<EmergencyProfile> profiles, Function<EmergencyProfile.Account, Stream<String>> regions) {
         Map<String, String> own = LoginFiles.ownLogin(user.environment());
         AwsCli login = AwsCli.find(options.profile == null ? own : AwsCli.withProfile(own, options.profile))
                 .orElseThrow(() -> UserError.stalled("the AWS CLI is not on your PATH; install version 2"));
-        RoleSessions roles = new RoleSessions(
-                login, regions.apply(profiles.getFirst().account()).getFirst(), terminal);
+        RoleSessions roles =
+                new RoleSessions(login, regions, profiles.getFirst().account(), terminal);
         Map<EmergencyProfile.Account, JsonNode> byAccount = new HashMap<>();
         Map<EmergencyProfile, JsonNode> sessions = new LinkedHashMap<>();
         for (EmergencyProfile profile : profiles) {
             sessions.put(profile, byAccount.computeIfAbsent(profile.account(), account -> {
-                JsonNode keys = roles.assume(account, options.role, regions.apply(account));
+                JsonNode keys = roles.assume(account, options.role);
                 terminal.say("Signed in as " + account.role(options.role)
                         + (keys.hasNonNull("Expiration")
                                 ? ", until " + keys.path("Expiration").asText()
@@ -128,8 +118,7 @@ public final class StackSignInCommand extends CliCommand {
     /** A backend in an override file replaces the whole block, and with it the old profile, role or keys. */
     private static Map<String, String> overrides(SignedStack stack, SortedMap<String, String> upstreams, Clone local) {
         Map<String, String> files = new TreeMap<>();
-        switch (StaticScan.inputs(path -> local.tree("HEAD", path), stack.spec())
-                .tree()) {
+        switch (stack.files(local)) {
             case Tree.Reading.Sound(var tree) ->
                 Stream.concat(
                                 AwsRoleOverride.files(tree, stack.spec()).stream(),
