@@ -22,6 +22,8 @@ import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.profiles.ProfileFileLocation;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -104,6 +106,7 @@ public final class BucketClient {
 
     private static <B extends AwsClientBuilder<B, C> & AwsSyncClientBuilder<B, C>, C> B configured(
             B builder, String region, UrlConnectionHttpClient.Builder http, BucketLogin login, Optional<URI> endpoint) {
+        requireReadableProfiles();
         endpoint.ifPresent(builder::endpointOverride);
         return builder.httpClientBuilder(http)
                 .region(Region.of(region))
@@ -112,6 +115,19 @@ public final class BucketClient {
                         .retryStrategy(AwsRetryStrategy.standardRetryStrategy().toBuilder()
                                 .maxAttempts(2)
                                 .build()));
+    }
+
+    /** The SDK parses these files for every client, whatever the login, and is stricter than the AWS CLI. */
+    private static void requireReadableProfiles() {
+        try {
+            ProfileFile.defaultProfileFile();
+        } catch (IllegalArgumentException e) {
+            throw new Stalled(
+                    "cannot read " + ProfileFileLocation.configurationFilePath() + " or "
+                            + ProfileFileLocation.credentialsFilePath() + " (" + e.getMessage()
+                            + "). Correct that line; a [profile] and its settings must not be indented.",
+                    e);
+        }
     }
 
     private static UrlConnectionHttpClient.Builder http(Optional<String> caBundle, String field, BucketLogin login) {

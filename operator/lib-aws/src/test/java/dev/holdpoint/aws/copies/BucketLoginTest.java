@@ -2,12 +2,14 @@ package dev.holdpoint.aws.copies;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.holdpoint.api.StateCopiesSpec;
 import dev.holdpoint.ports.Stalled;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,5 +50,18 @@ final class BucketLoginTest {
                         .provider()::resolveCredentials)
                 .isInstanceOf(Stalled.class)
                 .hasMessageContainingAll("AWS profile " + profile, "SSO session", "has expired", "run `aws sso login`");
+    }
+
+    @Test
+    void a_config_file_that_the_sdk_cannot_parse_is_named(@TempDir Path folder) throws IOException {
+        Path config = Files.writeString(folder.resolve("config"), "   [profile emergency]\n   region = eu-central-1\n");
+        System.setProperty("aws.configFile", config.toString());
+        System.setProperty("aws.sharedCredentialsFile", folder.resolve("none").toString());
+        StateCopiesSpec copies = new StateCopiesSpec();
+        copies.region = "eu-central-1";
+
+        assertThatThrownBy(() -> BucketClient.of(copies, BucketLogin.keys("id", "secret")))
+                .isInstanceOf(Stalled.class)
+                .hasMessageContainingAll(config.toString(), "line 1", "indented");
     }
 }
