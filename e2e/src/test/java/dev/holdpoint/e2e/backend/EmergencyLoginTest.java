@@ -230,6 +230,24 @@ class EmergencyLoginTest {
         assertThat(bucket.locks()).hasSize(1);
     }
 
+    @Test
+    void the_region_of_the_role_may_be_only_in_a_provider_block() throws IOException {
+        Files.writeString(world.clone.resolve("shop/providers.tf"), """
+                variable "region" { default = "eu-west-1" }
+                provider "aws" { region = var.region }
+                """);
+        world.commit("ada", "Name the region");
+        world.signStack(stack -> {
+            stack.cloud = new CloudSpec();
+            stack.cloud.tokenAudience = "sts.amazonaws.com";
+            stack.cloud.plan = List.of(variable("AWS_ROLE_ARN", SHOP + "plan"));
+            stack.cloud.apply = List.of(variable("AWS_ROLE_ARN", SHOP + "apply"));
+        });
+
+        assertThat(type("", "AWS_PROFILE=sso holdpoint stack sign-in " + Shop.STACK))
+                .contains("Signed in as " + SHOP + EMERGENCY);
+    }
+
     private void sign(EngineName engine) {
         InfrastructureStack net = world.shop.stack(1);
         net.getMetadata().setName("net");
