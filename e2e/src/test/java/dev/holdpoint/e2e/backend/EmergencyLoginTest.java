@@ -8,13 +8,18 @@ import dev.holdpoint.api.CloudSpec;
 import dev.holdpoint.api.CloudVariable;
 import dev.holdpoint.api.EngineName;
 import dev.holdpoint.api.InfrastructureStack;
+import dev.holdpoint.api.ModuleDownloads;
+import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.UpstreamSpec;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.core.backend.OwnLock;
+import dev.holdpoint.devtools.aws.AwsPackage;
+import dev.holdpoint.devtools.aws.ProviderPackage;
 import dev.holdpoint.devtools.cluster.Cache;
 import dev.holdpoint.devtools.cluster.Command;
 import dev.holdpoint.devtools.cluster.Conda;
 import dev.holdpoint.devtools.cluster.Progress;
+import dev.holdpoint.e2e.runner.RealTerragrunt;
 import dev.holdpoint.e2e.runner.Tofu;
 import dev.holdpoint.ports.backend.S3Backend;
 import dev.holdpoint.reconcile.ShopWorld;
@@ -27,6 +32,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,6 +83,62 @@ class EmergencyLoginTest {
               input = [data.terraform_remote_state.dns.outputs.zone, data.terraform_remote_state.upstream.outputs.zone]
             }
             """.formatted(STATES, DNS, NET);
+    private static final String ROOT_UNIT = """
+            iam_role = "%1$sterraform"
+            remote_state {
+              backend = "s3"
+              config = {
+                bucket      = "team-states"
+                key         = "former/${path_relative_to_include()}.tfstate"
+                region      = "eu-central-1"
+                profile     = "pipeline"
+                assume_role = { role_arn = "%2$sterraform" }
+              }
+            }
+            generate "written" {
+              path      = "written.tf"
+              if_exists = "overwrite"
+              contents  = <<-EOF
+                provider "aws" {
+                  alias = "written"
+                  assume_role { role_arn = "%3$sterraform" }
+                }
+              EOF
+            }
+            generate "computed" {
+              path      = "computed.tf"
+              if_exists = "overwrite"
+              contents  = <<-EOF
+                provider "aws" {
+                  alias = "computed"
+                  assume_role { role_arn = ${jsonencode("%3$sterraform")} }
+                }
+              EOF
+            }
+            """.formatted(SHOP, STATES, DNS);
+    private static final String UNIT = """
+            include "root" { path = find_in_parent_folders("root.hcl") }
+            terraform { source = "%s" }
+            dependency "net" { config_path = "../other" }
+            inputs = { note = "committed ${dependency.net.outputs.zone}" }
+            """;
+    private static final String MODULE = """
+            terraform {
+              backend "s3" {}
+            }
+            variable "note" {}
+            data "aws_caller_identity" "own" {}
+            data "aws_caller_identity" "written" { provider = aws.written }
+            data "aws_caller_identity" "computed" { provider = aws.computed }
+            resource "terraform_data" "web" {
+              input = [
+                var.note,
+                "own ${data.aws_caller_identity.own.arn}",
+                "written ${data.aws_caller_identity.written.arn}",
+                "computed ${data.aws_caller_identity.computed.arn}",
+              ]
+            }
+            """;
     private static final String DNS_STATE = """
             {"version": 4, "terraform_version": "1.5.7", "serial": 1, "lineage": "dns", "resources": [],
              "outputs": {"zone": {"value": "shop.example", "type": "string"}}}""";
@@ -248,7 +310,64 @@ class EmergencyLoginTest {
                 .contains("Signed in as " + SHOP + EMERGENCY);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"${get_repo_root()}/module", "git::https://modules.invalid/shop.git//module?ref=v1.0.0"})
+    void a_terragrunt_unit_gets_the_emergency_roles_in_place_of_all_its_own(String source) throws IOException {
+        ProviderPackage provider = AwsPackage.find().orElseGet(() -> abort(AwsPackage.missing()));
+        Files.createSymbolicLink(
+                Files.createDirectories(home.resolve(
+                                ".terraform.d/plugins/registry.opentofu.org/hashicorp/aws/" + provider.version()))
+                        .resolve(ProviderPackage.platform()),
+                provider.folder());
+        Files.createSymbolicLink(home.resolve("bin/terragrunt"), RealTerragrunt.binary());
+        Files.delete(world.clone.resolve("shop/main.tf"));
+        Files.writeString(world.clone.resolve("root.hcl"), ROOT_UNIT);
+        Files.writeString(world.clone.resolve("shop/terragrunt.hcl"), UNIT.formatted(source));
+        Files.writeString(Files.createDirectories(world.clone.resolve("module")).resolve("main.tf"), MODULE);
+        Files.writeString(
+                Files.createDirectories(world.clone.resolve("other")).resolve("terragrunt.hcl"),
+                UNIT.lines().findFirst().orElseThrow());
+        world.commit("ada", "Use Terragrunt");
+        type(
+                "",
+                "git tag v1.0.0 && git config --global url.\"file://$PWD\".insteadOf https://modules.invalid/shop.git");
+        sign(EngineName.OpenTofu, stack -> {
+            RealTerragrunt.use(stack);
+            stack.moduleDownloads = new ModuleDownloads();
+            stack.upstreams.getFirst().address = "terragrunt other";
+        });
+        lock(false);
+
+        String said = type("123456\nyes\n", inputs().strip() + """
+                 &&
+                echo "Git sees [$(git status --porcelain --ignored)]" &&
+                sed -i s/committed/edited/ terragrunt.hcl &&
+                terragrunt plan -out=emergency.tfplan &&
+                terragrunt apply -no-color emergency.tfplan
+                """);
+
+        assertThat(said).contains("successfully unlocked", "Git sees []", "1 added");
+        assertThat(bucket.state().orElseThrow())
+                .contains(
+                        "edited net.example",
+                        "own arn:aws:sts::111111111111:assumed-role/" + EMERGENCY,
+                        "written arn:aws:sts::222222222222:assumed-role/" + EMERGENCY,
+                        "computed arn:aws:sts::222222222222:assumed-role/" + EMERGENCY);
+        assertThat(sts.usedCodes).containsExactly("123456");
+        assertThat(sts.assumed)
+                .containsExactlyInAnyOrder(SHOP + EMERGENCY, DNS + EMERGENCY, NET + EMERGENCY, STATES + EMERGENCY);
+        assertThat(bucket.locks()).isEmpty();
+
+        type("", "holdpoint stack sign-in " + Shop.STACK + " --undo");
+        assertThat(type("", "find . -name '*_override.tf' -o -name '*.tfplan' -o -path '*/holdpoint-emergency*'"))
+                .isBlank();
+    }
+
     private void sign(EngineName engine) {
+        sign(engine, stack -> {});
+    }
+
+    private void sign(EngineName engine, Consumer<StackSpec> edit) {
         InfrastructureStack net = world.shop.stack(1);
         net.getMetadata().setName("net");
         net.getSpec().path = "other";
@@ -271,6 +390,7 @@ class EmergencyLoginTest {
                     variable("AWS_WEB_IDENTITY_TOKEN_FILE", "/var/run/holdpoint-cloud/token"),
                     variable("AWS_REGION", "eu-west-1"));
             stack.cloud.awsProfiles = List.of(profile(DNS + "terraform", "eu-west-1"), profile("dns", "us-east-1"));
+            edit.accept(stack);
         });
     }
 

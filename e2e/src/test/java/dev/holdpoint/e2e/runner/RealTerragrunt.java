@@ -19,7 +19,7 @@ public final class RealTerragrunt {
     private RealTerragrunt() {}
 
     /** Skips the test on a machine without a conda client. */
-    static Path binary() {
+    public static Path binary() {
         Optional<Conda> conda = Conda.find(System.getenv());
         assumeTrue(conda.isPresent(), "Terragrunt comes from conda-forge, which needs micromamba, mamba or conda");
         Cache cache = Cache.ofThisMachine();

@@ -79,7 +79,7 @@ record EmergencyProfile(String name, Account account, Optional<String> region) {
         String partition = of(stack).getFirst().account.partition;
         RemoteStateOverride.addresses(stack.spec())
                 .forEach((address, name) -> all.stream()
-                        .filter(it -> it.name().equals(name) && address.startsWith("s3 "))
+                        .filter(it -> it.name().equals(name) && address.matches("(s3|terragrunt) .*"))
                         .flatMap(it -> StateUse.of(it.spec()).stream())
                         .forEach(state -> state.account()
                                 .ifPresent(id -> profiles.put(

@@ -55,9 +55,18 @@ final class LoginFiles {
         return own;
     }
 
+    UnitCopy unit() {
+        return new UnitCopy(checkout, folder.resolve("unit"));
+    }
+
+    /** Adds to the script that activates the written login. */
+    void onActivation(String commands) throws IOException {
+        Files.writeString(folder.resolve(SCRIPT), commands, StandardOpenOption.APPEND);
+    }
+
     /** @param overrides by path from the repository's root */
     void write(Map<EmergencyProfile, JsonNode> sessions, Map<String, String> overrides) throws IOException {
-        remove();
+        removeLogin();
         writePrivate(
                 "config",
                 sessions.entrySet().stream()
@@ -88,6 +97,13 @@ final class LoginFiles {
 
     /** Returns whether there was a login. */
     boolean remove() throws IOException {
+        removeLogin();
+        unit().remove();
+        return Files.deleteIfExists(folder);
+    }
+
+    /** A unit's copy stays, because it has the plan file. */
+    private void removeLogin() throws IOException {
         Path list = folder.resolve("overrides");
         if (Files.exists(list)) {
             for (String file : Files.readAllLines(list)) {
@@ -97,7 +113,6 @@ final class LoginFiles {
         for (String name : List.of("config", "credentials", SCRIPT, "overrides")) {
             Files.deleteIfExists(folder.resolve(name));
         }
-        return Files.deleteIfExists(folder);
     }
 
     private void writePrivate(String name, String text) throws IOException {

@@ -1,5 +1,6 @@
 package dev.holdpoint.cli.emergency;
 
+import static dev.holdpoint.cli.emergency.BackendFile.ENDPOINTS;
 import static dev.holdpoint.cli.emergency.SignedStack.each;
 
 import dev.holdpoint.api.SecretValue;
@@ -32,7 +33,6 @@ record PlanCommands(SignedStack stack, Optional<String> signIn) {
 
     private static final String PLAN_FILE = "emergency.tfplan";
     private static final String LOCAL_STATE = " emergency_override.tf 'terraform.tfstate*'";
-    private static final String ENDPOINTS = "endpoints.";
 
     List<String> notes() {
         StackSpec spec = stack.spec();
@@ -52,8 +52,11 @@ record PlanCommands(SignedStack stack, Optional<String> signIn) {
                 notes.add("The bucket has a private CA. Set AWS_CA_BUNDLE to a file with its certificate.");
             }
             if (spec.terragrunt != null) {
-                notes.add("Terragrunt keeps any profile or role in remote_state and iam_role."
-                        + " Remove them while you apply, and do not commit that.");
+                notes.add(
+                        signIn.isPresent()
+                                ? "In this shell, terragrunt then runs in a copy of your files below .git, which also gets the plan file."
+                                : "Terragrunt keeps any profile or role in remote_state and iam_role."
+                                        + " Remove them while you apply, and do not commit that.");
             }
             if (!backend.lockKinds().isEmpty()) {
                 notes.add(

@@ -39,6 +39,11 @@ record SignedStack(String name, StackSpec spec) {
         return StaticScan.inputs(path -> clone.tree("HEAD", path), spec).tree();
     }
 
+    /** The stack's path with a final slash; empty at the repository's root. */
+    String folder() {
+        return spec.path == null || spec.path.isEmpty() ? "" : spec.path + "/";
+    }
+
     String engine() {
         return spec.engine.name == EngineName.Terraform ? "terraform" : "tofu";
     }
@@ -52,7 +57,7 @@ record SignedStack(String name, StackSpec spec) {
         return spec.observes() ? Optional.empty() : S3Backend.of(spec);
     }
 
-    /** The same if on-call passes its arguments. Terragrunt configures the backend itself, and undoes another {@code init}. */
+    /** The same if on-call passes its arguments. A Terragrunt unit gets them in a file, as it undoes another {@code init}. */
     Optional<S3Backend> passedBackend() {
         return keptBackend().filter(any -> spec.terragrunt == null);
     }

@@ -9,7 +9,11 @@ import dev.holdpoint.cli.clone.Clone;
 import dev.holdpoint.cli.clone.CloneOptions;
 import dev.holdpoint.cli.ledger.LedgerOptions;
 import dev.holdpoint.core.change.Tree;
+import dev.holdpoint.core.scan.eval.UnitValue;
+import dev.holdpoint.core.scan.terragrunt.TerragruntUnit;
+import dev.holdpoint.core.scan.terragrunt.UnitManifest;
 import dev.holdpoint.review.scan.AwsRoleOverride;
+import dev.holdpoint.review.scan.AwsRoles;
 import dev.holdpoint.review.scan.RemoteStateOverride;
 import dev.holdpoint.settings.proposal.SettingsSet;
 import java.io.IOException;
@@ -20,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -39,13 +44,27 @@ import picocli.CommandLine.Parameters;
             "Exit 0; 2 for bad input; 5 when AWS or the forge does not answer; 6 when you may not assume a role."
         })
 public final class StackSignInCommand extends CliCommand {
-    private static final String BACKEND_OVERRIDE = "holdpoint_backend_override.tf";
+    private static final String IN_WORKSPACE = """
+            terraform {
+              extra_arguments "workspace" {
+                commands = ["init", "output"]
+                env_vars = { TF_WORKSPACE = %s }
+              }
+            }
+            """;
 
     @Parameters(paramLabel = "STACK", description = "name of the stack")
     private String name;
 
     @Option(names = "--undo", description = "delete the credentials and the override files")
     private boolean undo;
+
+    /** The scripts of a {@link UnitCopy} pass these two. */
+    @Option(names = UnitCopy.REFRESH, hidden = true)
+    private boolean refresh;
+
+    @Option(names = UnitCopy.PROVIDERS, hidden = true)
+    private boolean overrideProviders;
 
     @Mixin
     private SignInOptions options = new SignInOptions();
@@ -59,6 +78,14 @@ public final class StackSignInCommand extends CliCommand {
     @Override
     protected int run() throws IOException {
         options.check();
+        if (refresh) {
+            new LoginFiles(new Clone(clone.folder()).git(), name).unit().refresh();
+            return Exit.DONE;
+        }
+        if (overrideProviders) {
+            UnitCopy.overrideProviders(clone.folder());
+            return Exit.DONE;
+        }
         if (!undo && !ledger.isOffline()) {
             clone.fetchLedger("If the forge is down, add --offline.");
         }
@@ -84,11 +111,23 @@ public final class StackSignInCommand extends CliCommand {
             upstreams.put(address, profile.name());
             profiles.add(profile);
         });
-        Map<String, String> overrides = overrides(stack, upstreams, local);
+        Tree tree = tree(stack, local);
+        Map<String, String> overrides = overrides(stack, upstreams, tree);
+        Optional<UnitManifest> unit = stack.keptBackend()
+                .flatMap(any -> UnitManifest.of(tree, Objects.requireNonNullElse(stack.spec().path, "")));
         RoleRegions known = new RoleRegions(stack, profiles, SignedStack.all(settings), local);
         files.write(
                 sessions(profiles, account -> options.regions.isEmpty() ? known.of(account) : options.regions.stream()),
-                overrides);
+                unit.isEmpty() ? overrides : Map.of());
+        if (unit.isPresent()) {
+            overrides.putAll(dependencies(unit.get(), upstreams, settings));
+            if (AwsRoles.areListed(stack.spec())) {
+                // The tree lacks the module of a remote source, and this file marks a module whose roles are
+                // overridden.
+                overrides.putIfAbsent(stack.folder() + AwsRoleOverride.FILE, "");
+            }
+            files.onActivation(files.unit().write(stack, overrides));
+        }
         return Exit.DONE;
     }
 
@@ -115,27 +154,48 @@ public final class StackSignInCommand extends CliCommand {
         return sessions;
     }
 
-    /** A backend in an override file replaces the whole block, and with it the old profile, role or keys. */
-    private static Map<String, String> overrides(SignedStack stack, SortedMap<String, String> upstreams, Clone local) {
-        Map<String, String> files = new TreeMap<>();
-        switch (stack.files(local)) {
-            case Tree.Reading.Sound(var tree) ->
-                Stream.concat(
-                                AwsRoleOverride.files(tree, stack.spec()).stream(),
-                                RemoteStateOverride.withProfiles(tree, stack.spec(), upstreams).stream())
-                        .forEach(it -> files.put(it.rawPath(), new String(it.content(), StandardCharsets.UTF_8)));
+    private static Tree tree(SignedStack stack, Clone local) {
+        return switch (stack.files(local)) {
+            case Tree.Reading.Sound(var tree) -> tree;
             case Tree.Reading.Refused(var findings) ->
                 throw UserError.badInputLine("cannot read the stack at this commit: "
                         + findings.getFirst().path() + ": "
                         + findings.getFirst().saw() + " "
                         + findings.getFirst().remedy());
-        }
-        String folder = Objects.requireNonNullElse(stack.spec().path, "");
-        stack.passedBackend()
-                .ifPresent(any -> files.put(
-                        (folder.isEmpty() ? "" : folder + "/") + BACKEND_OVERRIDE,
-                        "terraform {\n  backend \"s3\" {\n    profile = \"" + EmergencyProfile.BACKEND
-                                + "\"\n  }\n}\n"));
+        };
+    }
+
+    private static Map<String, String> overrides(SignedStack stack, SortedMap<String, String> upstreams, Tree tree) {
+        Map<String, String> files = new TreeMap<>();
+        Stream.concat(
+                        AwsRoleOverride.files(tree, stack.spec()).stream(),
+                        RemoteStateOverride.withProfiles(tree, stack.spec(), upstreams).stream())
+                .forEach(it -> files.put(it.rawPath(), new String(it.content(), StandardCharsets.UTF_8)));
+        stack.keptBackend()
+                .ifPresent(backend -> files.put(
+                        stack.folder() + BackendFile.OVERRIDE,
+                        BackendFile.of(
+                                stack.passedBackend().isPresent() ? Map.of() : backend.config(),
+                                EmergencyProfile.BACKEND)));
+        return files;
+    }
+
+    /** An empty unit with the upstream's signed backend takes the place of a dependency, whose own login may no longer work. */
+    private static Map<String, String> dependencies(
+            UnitManifest unit, Map<String, String> profiles, SettingsSet settings) {
+        Map<String, String> files = new TreeMap<>();
+        unit.dependencies()
+                .forEach((folder, upstream) -> Optional.ofNullable(profiles.get("terragrunt " + folder))
+                        .filter(any -> !upstream.isEmpty())
+                        .ifPresent(profile -> SignedStack.named(settings, upstream)
+                                .keptBackend()
+                                .ifPresent(backend -> {
+                                    files.put(
+                                            folder + "/" + TerragruntUnit.FILE,
+                                            IN_WORKSPACE.formatted(UnitValue.of(backend.workspace())
+                                                    .hcl()));
+                                    files.put(folder + "/main.tf", BackendFile.of(backend.config(), profile));
+                                })));
         return files;
     }
 }
