@@ -1,6 +1,7 @@
 package dev.holdpoint.devtools.aws;
 
 import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.CacheLock;
 import dev.holdpoint.devtools.cluster.Command;
 import dev.holdpoint.devtools.cluster.Daemons;
 import dev.holdpoint.devtools.cluster.FileTree;
@@ -39,17 +40,28 @@ public record Moto(Path folder) {
     public static Optional<Moto> find(Cache cache, Progress progress) {
         Path folder = cache.folder("moto").resolve(VERSION);
         if (!Files.isDirectory(folder)) {
-            Path unfinished = folder.resolveSibling(VERSION + ".unfinished");
-            FileTree.delete(unfinished);
-            boolean fetched =
-                    progress.step("fetching moto " + VERSION + " (a fake AWS) from PyPI", () -> fetch(unfinished));
-            if (!fetched) {
-                FileTree.delete(unfinished);
-                return Optional.empty();
-            }
-            move(unfinished, folder);
+            CacheLock.alone(
+                    folder.resolveSibling(VERSION + ".lock"),
+                    () -> progress.say("waiting for another process that fetches moto"),
+                    () -> install(folder, progress));
         }
-        return Optional.of(new Moto(folder));
+        return Optional.of(new Moto(folder)).filter(any -> Files.isDirectory(folder));
+    }
+
+    private static void install(Path folder, Progress progress) {
+        if (Files.isDirectory(folder)) {
+            return;
+        }
+        Path unfinished = folder.resolveSibling(VERSION + ".unfinished");
+        FileTree.delete(unfinished);
+        Command.Result result =
+                progress.step("fetching moto " + VERSION + " (a fake AWS) from PyPI", () -> fetch(unfinished));
+        if (result.ok()) {
+            move(unfinished, folder);
+        } else {
+            FileTree.delete(unfinished);
+            progress.say("moto could not be installed: " + result.output().strip());
+        }
     }
 
     /** What is said where there is none. */
@@ -57,24 +69,25 @@ public record Moto(Path folder) {
         return "no moto " + VERSION + ", and it could not be fetched (Python 3 with venv, and PyPI)";
     }
 
-    private static boolean fetch(Path folder) {
-        return Command.of("python3", "-m", "venv", folder.toString())
-                        .withUserEnvironment()
-                        .attempt()
-                        .ok()
-                && Command.of(
-                                folder.resolve("bin/python").toString(),
-                                "-m",
-                                "pip",
-                                "install",
-                                "--quiet",
-                                "--disable-pip-version-check",
-                                "moto[server]==" + VERSION)
-                        .withUserEnvironment()
-                        .with("PIP_NO_CACHE_DIR", "1")
-                        .within(FETCHED_WITHIN)
-                        .attempt()
-                        .ok();
+    private static Command.Result fetch(Path folder) {
+        Command.Result created = Command.of("python3", "-m", "venv", folder.toString())
+                .withUserEnvironment()
+                .attempt();
+        if (!created.ok()) {
+            return created;
+        }
+        return Command.of(
+                        folder.resolve("bin/python").toString(),
+                        "-m",
+                        "pip",
+                        "install",
+                        "--quiet",
+                        "--disable-pip-version-check",
+                        "moto[server]==" + VERSION)
+                .withUserEnvironment()
+                .with("PIP_NO_CACHE_DIR", "1")
+                .within(FETCHED_WITHIN)
+                .attempt();
     }
 
     private static void move(Path from, Path to) {
