@@ -135,8 +135,9 @@ def web_identity(form):
     claims = json.loads(base64.urlsafe_b64decode(form["WebIdentityToken"].split(".")[1] + "=="))
     issuer, account = claims["iss"].removeprefix("https://"), arn.split(":")[4]
     provider = f"arn:aws:iam::{account}:oidc-provider/{issuer}"
-    trust = trust_policy(claims["sub"], action, arn)
-    context = {f"{issuer}:sub": claims["sub"], f"{issuer}:aud": claims["aud"][0]}
+    # The simulator drops the context keys of an issuer that it does not know, so they get the name of a known one.
+    trust = json.loads(json.dumps(trust_policy(claims["sub"], action, arn)).replace(f'"{issuer}:', '"accounts.google.com:'))
+    context = {"accounts.google.com:sub": claims["sub"], "accounts.google.com:aud": claims["aud"][0]}
     allowed = not simulator or (
         provider in iam_backends[account]["global"].open_id_providers
         and allows(provider, {}, action, arn, account, trust, context)
@@ -188,9 +189,11 @@ def s3(caller, request):
 
 
 def signed_in(request):
-    """The caller, the region and the service. An unsigned request is for STS."""
+    """The caller, the region and the service. Only STS takes unsigned requests: buckets block public access."""
     scope = re.search(r"Credential=([^/]+)/\d+/([^/]+)/([^/]+)/", request.headers.get("Authorization", ""))
     if not scope:
+        if request.path != "/":
+            record("anonymous", "s3:" + S3_VERBS[request.method] + "Object", "arn:aws:s3:::" + request.path[1:], False)
         return None, "", "sts"
     key, region, service = scope.groups()
     named = re.fullmatch(r"(user|role)-(\d{12})-(.+)", key)
@@ -237,7 +240,7 @@ def denial(request, why):
         error = {"__type": "com.amazon.coral.service#AccessDeniedException", "Message": why}
         return Response(json.dumps(error), 400, mimetype="application/x-amz-json-1.0")
     error = f"<Error><Code>AccessDenied</Code><Message>{escape(why)}</Message></Error>"
-    in_s3 = "/s3/aws4_request" in request.headers.get("Authorization", "")
+    in_s3 = request.path != "/" or "/s3/aws4_request" in request.headers.get("Authorization", "")
     return Response(error if in_s3 else f"<ErrorResponse>{error}</ErrorResponse>", 403, mimetype="text/xml")
 
 
