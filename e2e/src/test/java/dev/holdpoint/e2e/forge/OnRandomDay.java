@@ -401,10 +401,14 @@ abstract class OnRandomDay extends OnEventfulDay {
                             && pull.last().edits().stream().allMatch(DayEdit::isAppended))
                     .as("whether %s was refused although it only appends blocks: %s", pull, unsettled())
                     .isFalse();
-            rebase(
-                    pull,
-                    pull.claimed ? oracle.unapplied(pull.last()) : pull.last().edits(),
-                    "rebased after a refusal or conflict");
+            List<DayEdit> left =
+                    pull.claimed ? oracle.unapplied(pull.last()) : pull.last().edits();
+            if (left.isEmpty()) {
+                // The base branch has had all its edits, and a later pull request replaced one.
+                close(pull);
+            } else {
+                rebase(pull, left, "rebased after a refusal or conflict");
+            }
             return true;
         }
 

@@ -183,20 +183,53 @@ class TakenBackEditsTest extends OnSeveralStacks {
         hosted.advance(Duration.ofMinutes(1));
         approve("carl");
         stacks.workUntil("the order", () -> parent().phase == Phase.Approved);
-        InfrastructureChange revision = new InfrastructureChange();
-        revision.getMetadata().setNamespace("agents");
-        revision.getMetadata().setName("without-b");
-        revision.setSpec(
-                shop.world.changes().find("agents", "both").orElseThrow().getSpec());
-        revision.getSpec().supersedes = "both";
-        revision.getSpec().source = files(fork, "a", "c");
+        InfrastructureChange revision = revision(files(fork, "a", "c"));
         stacks.duringApply = () -> shop.world.install(revision);
         stacks.playing = run -> true;
         stacks.workUntil(
                 "the merge",
                 () -> parent().phase == Phase.Applied && parent().pullRequest.state != PullRequestState.Open);
 
-        name = "without-b";
+        assertThatRefused("without-b", "dns/b.tf");
+    }
+
+    @Test
+    void so_is_a_late_revision_of_a_change_that_was_split() throws Exception {
+        installAdopted(false);
+        String fork = git("rev-parse", "main");
+        ChangeSource shared = files(fork, "a", "b");
+        shared.files.getLast().path = MODULE.replace("main.tf", "b.tf");
+        request("both", shared);
+        stacks.workUntil(
+                "the reviews",
+                () -> phases(1).size() == STACKS.size()
+                        && stacks.changes(number, 1).values().stream()
+                                .allMatch(it -> it.getStatus() != null && it.getStatus().countedRound != null));
+        InfrastructureChange revision = revision(files(fork, "a", "c"));
+        stacks.duringApply = () -> {
+            stacks.duringApply = () -> {};
+            shop.world.install(revision);
+        };
+        hosted.advance(Duration.ofMinutes(1));
+        approve("carl");
+        stacks.workUntil("the revision", () -> parent().phase == Phase.Superseded);
+
+        assertThatRefused("without-b", shared.files.getLast().path);
+    }
+
+    private InfrastructureChange revision(ChangeSource source) {
+        InfrastructureChange revision = new InfrastructureChange();
+        revision.getMetadata().setNamespace("agents");
+        revision.getMetadata().setName("without-b");
+        revision.setSpec(
+                shop.world.changes().find("agents", "both").orElseThrow().getSpec());
+        revision.getSpec().supersedes = "both";
+        revision.getSpec().source = source;
+        return revision;
+    }
+
+    private void assertThatRefused(String change, String path) throws Exception {
+        name = change;
         stacks.workUntil(
                 "the verdict",
                 () -> parent() != null
@@ -204,7 +237,7 @@ class TakenBackEditsTest extends OnSeveralStacks {
         assertThat(parent().phase).isEqualTo(Phase.Refused);
         assertThat(parent().findings).singleElement().satisfies(finding -> {
             assertThat(finding.rule).isEqualTo("edit-taken-back");
-            assertThat(finding.address).isEqualTo("dns/b.tf");
+            assertThat(finding.address).isEqualTo(path);
         });
     }
 

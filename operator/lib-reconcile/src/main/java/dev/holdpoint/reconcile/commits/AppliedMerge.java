@@ -5,6 +5,7 @@ import dev.holdpoint.core.change.EditRules;
 import dev.holdpoint.ports.git.CommitDraft;
 import dev.holdpoint.ports.git.Repository;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -21,28 +22,35 @@ import java.util.stream.Collectors;
 public record AppliedMerge(Repository repository, String commit) {
     private static final int MAX_SEARCHED = 200;
 
-    /** The merge of a change, given as namespace/name, among the base branch's commits after the fork. */
-    static Optional<AppliedMerge> of(Repository repository, String change, String fork, String base) {
+    /**
+     * The merges of a change, given as namespace/name, among the base branch's commits after the fork, newest first. A change that was split
+     * can have one for each stack.
+     */
+    static List<AppliedMerge> of(Repository repository, String change, String fork, String base) {
+        List<AppliedMerge> merges = new ArrayList<>();
         Optional<String> at = Optional.of(base);
         for (int i = 0; i < MAX_SEARCHED && at.filter(it -> !it.equals(fork)).isPresent(); i++) {
             byte[] raw = repository.commit(at.orElseThrow());
-            if (CommitText.trailers(raw, ChangeMessage.CHANGE).contains(change)) {
-                return at.map(commit -> new AppliedMerge(repository, commit));
+            if (CommitText.trailers(raw, ChangeMessage.CHANGE).contains(change)
+                    || CommitText.trailers(raw, ChangeMessage.SPLIT_FROM).contains(change)) {
+                merges.add(new AppliedMerge(repository, at.orElseThrow()));
             }
             at = CommitText.parents(raw).stream().findFirst();
         }
-        return Optional.empty();
+        return merges;
     }
 
-    /** Refuses the files in which a revision of the merged proposal takes back its edits. */
-    List<EditFinding> findings(String revision, String base) {
-        return takenBackBy(revision, MergeRule.PROPOSAL, base, path -> true).stream()
+    /** Refuses the files in which a revision takes back edits of these merges, which are given newest first. */
+    static List<EditFinding> findings(List<AppliedMerge> merges, String revision, String base) {
+        return merges.stream()
+                .flatMap(merge -> merge.takenBackBy(revision, MergeRule.PROPOSAL, base, path -> true).stream())
+                .distinct()
                 .map(path -> new EditFinding(
                         "edit-taken-back",
                         EditRules.printable(path),
                         "the change that this one supersedes was applied first, and this one takes back its edit of the file.",
                         "Run `holdpoint propose` again, which prints the commands that plan the removal. With kubectl, make the edits again on commit "
-                                + commit + "."))
+                                + merges.getFirst().commit() + "."))
                 .toList();
     }
 

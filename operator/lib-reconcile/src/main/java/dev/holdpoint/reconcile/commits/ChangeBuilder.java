@@ -188,9 +188,10 @@ public final class ChangeBuilder {
                     "Rebase your checkout on " + target.branch() + ", and " + Requested.PROPOSAL.planAgain() + ".")));
         }
         // A revision can come too late to keep the change that it supersedes from being applied.
-        Optional<AppliedMerge> earlier = Optional.ofNullable(change.getSpec().supersedes)
+        List<AppliedMerge> earlier = Optional.ofNullable(change.getSpec().supersedes)
                 .map(name -> new ChangeId(change.getMetadata().getNamespace(), name))
-                .flatMap(id -> AppliedMerge.of(repository, id.toString(), fork, target.base()));
+                .map(id -> AppliedMerge.of(repository, id.toString(), fork, target.base()))
+                .orElse(List.of());
         SortedMap<String, Integer> since = repository.touched(fork, target.base());
         if (earlier.isEmpty()
                 && since.size() <= Repository.MAX_TOUCHED
@@ -203,8 +204,7 @@ public final class ChangeBuilder {
             return made;
         }
         String source = repository.write(draft(change, then, made));
-        List<EditFinding> takenBack =
-                earlier.map(it -> it.findings(source, target.base())).orElse(List.of());
+        List<EditFinding> takenBack = AppliedMerge.findings(earlier, source, target.base());
         if (!takenBack.isEmpty()) {
             return Edits.refused(takenBack);
         }

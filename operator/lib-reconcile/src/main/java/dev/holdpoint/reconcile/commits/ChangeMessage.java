@@ -4,6 +4,7 @@ import dev.holdpoint.api.InfrastructureChange;
 import dev.holdpoint.core.text.ForgeReferences;
 import dev.holdpoint.ports.change.ChangeIds;
 import dev.holdpoint.ports.change.ChangeOperation;
+import dev.holdpoint.ports.change.ChangeOrigin;
 import dev.holdpoint.review.redaction.CredentialFormats;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -20,6 +21,9 @@ public final class ChangeMessage {
 
     /** The trailer with a change's UID. */
     public static final String UID = "Holdpoint-Change-UID";
+
+    /** The trailer of a merge with the namespace and name of the change that the merged one was split from. */
+    static final String SPLIT_FROM = "Holdpoint-Split-From";
 
     /** The trailer with the pull request's branch that a commit was made for. */
     public static final String BRANCH = "Holdpoint-Branch";
@@ -58,6 +62,10 @@ public final class ChangeMessage {
         return "Merge " + change.getSpec().stacks.getFirst() + ": "
                 + title(change) + "\n\n"
                 + identity(change)
+                + ChangeOrigin.pullRequest(change)
+                        .flatMap(ChangeOrigin.PullRequest::parent)
+                        .map(parent -> "\n" + SPLIT_FROM + ": " + ChangeIds.of(parent))
+                        .orElse("")
                 + trailers.entrySet().stream()
                         .map(trailer -> "\n" + trailer.getKey() + ": " + printable(trailer.getValue(), WORDS))
                         .collect(Collectors.joining());
