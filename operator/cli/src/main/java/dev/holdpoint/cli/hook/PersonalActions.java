@@ -27,6 +27,7 @@ final class PersonalActions {
             "install",
             "recover",
             "cutover",
+            "stack sign-in",
             "settings sign",
             "settings edit",
             "settings approve",
