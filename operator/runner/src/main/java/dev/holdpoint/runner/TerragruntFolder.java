@@ -1,11 +1,10 @@
 package dev.holdpoint.runner;
 
 import dev.holdpoint.core.change.RepoPath;
-import dev.holdpoint.core.scan.hcl.HclReader;
-import dev.holdpoint.core.scan.hcl.HclReading;
 import dev.holdpoint.core.scan.terragrunt.TerragruntUnit;
 import dev.holdpoint.core.scan.terragrunt.UnitManifest;
 import dev.holdpoint.ports.run.RunPaths;
+import dev.holdpoint.review.derive.UnitRoleText;
 import dev.holdpoint.review.scan.TerragruntFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -74,16 +74,12 @@ final class TerragruntFolder {
         }
     }
 
-    /** The run's own role takes the place of {@code iam_role}, which Terragrunt would assume as soon as it parses the file. */
+    /** The run's own role takes the place of {@code iam_role}. */
     private static void withoutRole(Path file) throws IOException {
-        String text = Files.readString(file).replaceFirst("^\\x{FEFF}", "");
-        if (text.contains("iam_role") && HclReader.read(text) instanceof HclReading.Read(var body)) {
-            String[] lines = text.split("\n", -1);
-            body.attribute("iam_role")
-                    .map(role -> role.line() - 1)
-                    .ifPresent(at -> lines[at] = lines[at].replaceFirst("\\biam_role\\s*=", "$0 true ? \"\" :"));
+        Optional<String> text = UnitRoleText.withoutRole(Files.readString(file));
+        if (text.isPresent()) {
             Files.delete(file);
-            Files.writeString(file, String.join("\n", lines));
+            Files.writeString(file, text.orElseThrow());
         }
     }
 

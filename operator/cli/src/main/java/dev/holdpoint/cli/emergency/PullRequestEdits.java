@@ -3,6 +3,7 @@ package dev.holdpoint.cli.emergency;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.clone.ChangeRemote;
 import dev.holdpoint.cli.clone.GitWork;
+import dev.holdpoint.core.change.RefNames;
 import dev.holdpoint.core.change.RepoPath;
 import dev.holdpoint.ports.forge.ForgeProfile;
 import java.util.List;
@@ -21,7 +22,7 @@ record PullRequestEdits(long number, String fork, String head) {
         String kept = "refs/holdpoint-pulls/" + remote.name() + "/" + number;
         String base = "refs/remotes/" + remote.name() + "/" + baseBranch;
         if (!offline) {
-            git.fetch(remote.name(), "+refs/heads/" + baseBranch + ":" + base);
+            git.fetch(remote.name(), "+" + RefNames.HEADS + baseBranch + ":" + base);
             for (String ref : ForgeProfile.allPullRequestRefs(Long.toString(number))) {
                 if (git.fetch(remote.name(), "+" + ref + ":" + kept).exit() == 0) {
                     break;

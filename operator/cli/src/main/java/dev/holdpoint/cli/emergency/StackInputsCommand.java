@@ -124,16 +124,17 @@ public final class StackInputsCommand extends CliCommand {
 
     private String warning(OutsideWrite write) {
         String takeIn = write.change().orElse("") + " of " + write.time();
-        String add = "holdpoint stack inputs " + name + " --pull-request NUMBER";
+        String add = "run this command again with --pull-request and the number of";
         return switch (write.status()) {
             case PENDING ->
                 "Warning: the state was written outside Holdpoint, as noticed at " + write.time()
-                        + ", and is not taken in yet. Ask who applied, and add their edits with: " + add;
+                        + ", and is not taken in yet. Ask who applied, and " + add + " their pull request.";
             case TAKEN_IN ->
                 "Warning: the stack was applied outside Holdpoint since that commit. The take-in " + takeIn
                         + write.pullRequest()
                                 .map(number -> " names pull request " + number + ".")
-                                .orElse(" names no pull request. Add its edits with git cherry-pick, or with: " + add);
+                                .orElse(" names no pull request. Add its edits with git cherry-pick, or " + add
+                                        + " a pull request that has them.");
             case DISCARDED ->
                 "Warning: " + takeIn
                         + " discarded a state from outside Holdpoint. What was applied there may still exist.";
@@ -156,9 +157,11 @@ public final class StackInputsCommand extends CliCommand {
     }
 
     private Optional<String> signInCommand(SignedStack stack) {
+        String flags = signIn.flags()
+                + clone.remoteFlag()
+                + ledger.pin().map(it -> " --root " + it.hex()).orElse("");
         return ownLogin || EmergencyProfile.of(stack).isEmpty()
                 ? Optional.empty()
-                : Optional.of("holdpoint stack sign-in " + name + " --offline" + signIn.flags() + clone.remoteFlag()
-                        + ledger.pin().map(it -> " --root " + it.hex()).orElse(""));
+                : Optional.of("holdpoint stack sign-in " + name + " --offline" + flags);
     }
 }

@@ -3,9 +3,8 @@ package dev.holdpoint.cli.emergency;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.GitWork;
-import dev.holdpoint.core.scan.hcl.HclReader;
-import dev.holdpoint.core.scan.hcl.HclReading;
 import dev.holdpoint.core.scan.terragrunt.TerragruntUnit;
+import dev.holdpoint.review.derive.UnitRoleText;
 import dev.holdpoint.review.scan.AwsRoleOverride;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +32,7 @@ final class UnitCopy {
     private static final String TERRAGRUNT = """
             #!/bin/sh
             set -e
-            holdpoint stack sign-in %s %s --repo %s
+            holdpoint stack sign-in %s --refresh-unit --repo %s
             unit=%s
             [ "$(pwd -P)" = "$(cd "$unit" && pwd -P)" ] || { echo "This shell has the emergency login of $unit. Run terragrunt there." >&2; exit 2; }
             cd %s
@@ -50,7 +49,7 @@ final class UnitCopy {
                 shift
                 case $word in -backend-config=*) ;; *) set -- "$@" "$word" ;; esac
               done
-              holdpoint stack sign-in %s %s </dev/null
+              </dev/null holdpoint stack sign-in %s --override-providers
             fi
             exec %s "$@"
             """;
@@ -85,12 +84,11 @@ final class UnitCopy {
             }
         }
         String name = ShellWord.of(stack.name());
-        Path engine = program("engine", ENGINE.formatted(BackendFile.OVERRIDE, name, PROVIDERS, stack.engine()));
+        Path engine = program("engine", ENGINE.formatted(BackendFile.OVERRIDE, name, stack.engine()));
         Path terragrunt = program(
                 "terragrunt",
                 TERRAGRUNT.formatted(
                         name,
-                        REFRESH,
                         ShellWord.of(checkout),
                         ShellWord.of(checkout.resolve(stack.folder())),
                         ShellWord.of(copy.resolve(stack.folder())),
@@ -142,14 +140,10 @@ final class UnitCopy {
     }
 
     private static void removeRole(Path file) throws IOException {
-        String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replaceFirst("^\\x{FEFF}", "");
-        if (text.contains("iam_role") && HclReader.read(text) instanceof HclReading.Read(var body)) {
-            String[] lines = text.split("\n", -1);
-            body.attribute("iam_role")
-                    .map(role -> role.line() - 1)
-                    .ifPresent(at -> lines[at] = lines[at].replaceFirst("\\biam_role\\s*=", "$0 true ? \"\" :"));
+        Optional<String> text = UnitRoleText.withoutRole(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+        if (text.isPresent()) {
             Files.delete(file);
-            Files.writeString(file, String.join("\n", lines));
+            Files.writeString(file, text.orElseThrow());
         }
     }
 

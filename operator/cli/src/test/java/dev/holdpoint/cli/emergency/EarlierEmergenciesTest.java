@@ -93,7 +93,7 @@ final class EarlierEmergenciesTest {
         world.git.append(
                 new BackendRecorded(Shop.STACK, "s3://states/shop", List.of(), BackendMode.FOREIGN_WRITE, OBJECT));
 
-        assertThat(inputs()).contains("is not taken in yet", "holdpoint stack inputs shop-prod --pull-request NUMBER");
+        assertThat(inputs()).contains("is not taken in yet", "run this command again with --pull-request");
         assertThat(paste(inputs("--pull-request", "7"))).containsExactly("a.tf:first", "main.tf:locals {}");
         assertThat(inputs("--pull-request", "9")).contains("pull request 9 cannot be fetched");
     }
