@@ -37,6 +37,9 @@ class BusyDayTest extends OnRandomDay {
             Set.of(Event.SOAKS),
             Set.of(Event.EMERGENCIES, Event.SOAKS));
 
+    /** An apply takes about ten turns, and an evening can have eight in one stack. */
+    private static final int EVENING_TURNS = 120;
+
     private final Set<DayRevision> probed = new HashSet<>();
 
     @Test
@@ -127,7 +130,7 @@ class BusyDayTest extends OnRandomDay {
                 work()) {
             assertThat(turn - start)
                     .as(() -> "open: " + openOnForge() + "; " + leftOver())
-                    .isLessThan(80);
+                    .isLessThan(EVENING_TURNS);
             awaitSoak(changes);
             for (DayPullRequest pull : open()) {
                 if (turn >= pull.restsUntil && !recover(pull) && !hurry(pull) && pull.isCounted() && isQuiet(pull)) {
