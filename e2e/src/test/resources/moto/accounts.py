@@ -26,7 +26,7 @@ from xml.sax.saxutils import escape
 import boto3
 from moto.iam.models import iam_backends
 from moto.server import DomainDispatcherApplication, create_backend_app
-from werkzeug.serving import run_simple
+from werkzeug.serving import WSGIRequestHandler, run_simple
 from werkzeug.wrappers import Request, Response
 
 ADDRESS, PORT, CALLS, *SIMULATOR = sys.argv[1:]
@@ -253,4 +253,15 @@ def application(environ, start_response):
     return (response or moto)(environ, start_response)
 
 
-run_simple(ADDRESS, int(PORT), application, threaded=True)
+class Handler(WSGIRequestHandler):
+    """Sends a response in one write. Go's SDK can close the connection between the headers and the body, and then repeats the request."""
+
+    wbufsize = 1 << 16
+
+    def handle_expect_100(self):
+        accepted = super().handle_expect_100()
+        self.wfile.flush()
+        return accepted
+
+
+run_simple(ADDRESS, int(PORT), application, threaded=True, request_handler=Handler)

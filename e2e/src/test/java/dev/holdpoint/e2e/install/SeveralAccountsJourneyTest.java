@@ -188,10 +188,11 @@ class SeveralAccountsJourneyTest extends TeamJourney {
                 .toList();
     }
 
-    /** Who created each topic. */
+    /** Who created each topic. The SDK may repeat a request. */
     private static Map<String, String> creators(List<Call> calls) {
         return calls.stream()
                 .filter(it -> it.action().equals("sns:CreateTopic"))
+                .distinct()
                 .collect(Collectors.toMap(Call::resource, Call::caller));
     }
 
