@@ -3,6 +3,8 @@ package dev.holdpoint.cli.emergency;
 import dev.holdpoint.cli.ShellWord;
 import dev.holdpoint.cli.UserError;
 import dev.holdpoint.cli.clone.GitWork;
+import dev.holdpoint.cli.host.FileAccess;
+import dev.holdpoint.cli.host.LocalPaths;
 import dev.holdpoint.core.scan.terragrunt.TerragruntUnit;
 import dev.holdpoint.review.derive.UnitRoleText;
 import dev.holdpoint.review.scan.AwsRoleOverride;
@@ -13,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -28,31 +29,6 @@ import java.util.stream.Stream;
 final class UnitCopy {
     static final String REFRESH = "--refresh-unit";
     static final String PROVIDERS = "--override-providers";
-
-    private static final String TERRAGRUNT = """
-            #!/bin/sh
-            set -e
-            holdpoint stack sign-in %s --refresh-unit --repo %s
-            unit=%s
-            [ "$(pwd -P)" = "$(cd "$unit" && pwd -P)" ] || { echo "This shell has the emergency login of $unit. Run terragrunt there." >&2; exit 2; }
-            cd %s
-            export TG_TF_PATH=%s
-            exec terragrunt "$@"
-            """;
-
-    /** Terragrunt passes {@code remote_state} as arguments, which would win over the override file. */
-    private static final String ENGINE = """
-            #!/bin/sh
-            set -e
-            if [ -e %s ]; then
-              for word do
-                shift
-                case $word in -backend-config=*) ;; *) set -- "$@" "$word" ;; esac
-              done
-              </dev/null holdpoint stack sign-in %s --override-providers
-            fi
-            exec %s "$@"
-            """;
 
     private final Path checkout;
     private final Path folder;
@@ -75,7 +51,7 @@ final class UnitCopy {
         delete(added);
         Files.createDirectories(folder);
         // The copy gets plan files, which contain secrets.
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+        FileAccess.restrictToOwner(folder);
         for (Map.Entry<String, String> file : files.entrySet()) {
             if (Files.isDirectory(checkout.resolve(file.getKey()).getParent())) {
                 Path path = added.resolve(file.getKey());
@@ -84,10 +60,29 @@ final class UnitCopy {
             }
         }
         String name = ShellWord.of(stack.name());
-        Path engine = program("engine", ENGINE.formatted(BackendFile.OVERRIDE, name, stack.engine()));
-        Path terragrunt = program(
-                "terragrunt",
-                TERRAGRUNT.formatted(
+        // Terragrunt passes remote_state as arguments, which would win over the override file.
+        Path engine = program("engine", """
+            #!/bin/sh
+            set -e
+            if [ -e %s ]; then
+              for word do
+                shift
+                case $word in -backend-config=*) ;; *) set -- "$@" "$word" ;; esac
+              done
+              </dev/null holdpoint stack sign-in %s --override-providers
+            fi
+            exec %s "$@"
+            """.formatted(BackendFile.OVERRIDE, name, stack.engine()));
+        Path terragrunt = program("terragrunt", """
+            #!/bin/sh
+            set -e
+            holdpoint stack sign-in %s --refresh-unit --repo %s
+            unit=%s
+            [ "$(pwd -P)" = "$(cd "$unit" && pwd -P)" ] || { echo "This shell has the emergency login of $unit. Run terragrunt there." >&2; exit 2; }
+            cd %s
+            export TG_TF_PATH=%s
+            exec terragrunt "$@"
+            """.formatted(
                         name,
                         ShellWord.of(checkout),
                         ShellWord.of(checkout.resolve(stack.folder())),
@@ -97,8 +92,7 @@ final class UnitCopy {
     }
 
     private Path program(String name, String text) throws IOException {
-        return Files.setPosixFilePermissions(
-                Files.writeString(folder.resolve(name), text), PosixFilePermissions.fromString("rwx------"));
+        return FileAccess.restrictToOwner(Files.writeString(folder.resolve(name), text));
     }
 
     /** Replaces the copied files, and keeps those that Terragrunt and the engine wrote. */
@@ -116,11 +110,11 @@ final class UnitCopy {
             for (Path file : files(checkout.resolve(listed))) {
                 Path name = checkout.relativize(file);
                 if (!name.endsWith(".git") && !Files.exists(added.resolve(name).resolveSibling(TerragruntUnit.FILE))) {
-                    sources.put(name.toString(), file);
+                    sources.put(LocalPaths.withSlashes(name), file);
                 }
             }
         }
-        files(added).forEach(it -> sources.put(added.relativize(it).toString(), it));
+        files(added).forEach(it -> sources.put(LocalPaths.relative(added, it), it));
         Files.writeString(list, String.join("\0", sources.keySet()));
         for (Map.Entry<String, Path> source : sources.entrySet()) {
             Path target = copy.resolve(source.getKey());

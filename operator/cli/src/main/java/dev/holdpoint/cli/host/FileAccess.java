@@ -37,6 +37,13 @@ public final class FileAccess {
         return file;
     }
 
+    /** Lets only the owner use an existing folder, or run a script. Does nothing on Windows, which has no such mode. */
+    public static Path restrictToOwner(Path folderOrScript) throws IOException {
+        return hasModes(folderOrScript)
+                ? Files.setPosixFilePermissions(folderOrScript, PosixFilePermissions.fromString("rwx------"))
+                : folderOrScript;
+    }
+
     /** Creates a file, or replaces it by a copy with its permissions, so that a full disk leaves it whole. */
     public static void write(Path file, String text) throws IOException {
         if (!Files.exists(file)) {
