@@ -27,8 +27,8 @@ public record PreviousRelease(Path root) {
 
     /** That release has no command that writes its image to a file, so this calls its image builder. */
     private static final String IMAGE_BUILDER = """
-            import dev.holdpoint.e2e.cluster.*;
-            import dev.holdpoint.e2e.image.Images;
+            import dev.holdpoint.MODULE.cluster.*;
+            import dev.holdpoint.MODULE.image.Images;
             import java.nio.file.Path;
 
             class BuildImage {
@@ -79,9 +79,12 @@ public record PreviousRelease(Path root) {
 
     /** The image as a tar file. */
     public Path image() {
-        String classpath = root.resolve("e2e/target/classes") + ":"
-                + TextFile.readIfThere(root.resolve("e2e/target/classpath.txt")).orElseThrow();
-        Path source = TextFile.write(root.resolve("BuildImage.java"), IMAGE_BUILDER);
+        // The first releases had the image builder in e2e.
+        String module = Files.isDirectory(root.resolve("devtools")) ? "devtools" : "e2e";
+        String classpath = root.resolve(module + "/target/classes") + ":"
+                + TextFile.readIfThere(root.resolve(module + "/target/classpath.txt"))
+                        .orElseThrow();
+        Path source = TextFile.write(root.resolve("BuildImage.java"), IMAGE_BUILDER.replace("MODULE", module));
         String printed = Command.of(
                         JAVA, "-XX:TieredStopAtLevel=1", "-cp", classpath, source.toString(), root.toString())
                 .within(Duration.ofMinutes(30))
