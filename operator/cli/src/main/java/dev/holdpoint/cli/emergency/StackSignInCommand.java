@@ -44,15 +44,6 @@ import picocli.CommandLine.Parameters;
             "Exit 0; 2 for bad input; 5 when AWS or the forge does not answer; 6 when you may not assume a role."
         })
 public final class StackSignInCommand extends CliCommand {
-    private static final String IN_WORKSPACE = """
-            terraform {
-              extra_arguments "workspace" {
-                commands = ["init", "output"]
-                env_vars = { TF_WORKSPACE = %s }
-              }
-            }
-            """;
-
     @Parameters(paramLabel = "STACK", description = "name of the stack")
     private String name;
 
@@ -190,10 +181,15 @@ public final class StackSignInCommand extends CliCommand {
                         .ifPresent(profile -> SignedStack.named(settings, upstream)
                                 .keptBackend()
                                 .ifPresent(backend -> {
-                                    files.put(
-                                            folder + "/" + TerragruntUnit.FILE,
-                                            IN_WORKSPACE.formatted(UnitValue.of(backend.workspace())
-                                                    .hcl()));
+                                    files.put(folder + "/" + TerragruntUnit.FILE, """
+            terraform {
+              extra_arguments "workspace" {
+                commands = ["init", "output"]
+                env_vars = { TF_WORKSPACE = %s }
+              }
+            }
+            """.formatted(
+                                            UnitValue.of(backend.workspace()).hcl()));
                                     files.put(folder + "/main.tf", BackendFile.of(backend.config(), profile));
                                 })));
         return files;
