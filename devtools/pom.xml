@@ -35,19 +35,27 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
         <executions>
-          <!-- The launcher starts `dev`, `demo` and `dist` with this class path; no second fat jar. -->
+          <!--
+            The launcher starts `dev`, `demo` and `dist` with this class path; no second fat jar. The dependency plugin could
+            write it too, but the first demo would wait for its many downloads.
+          -->
           <execution>
             <id>launcher-classpath</id>
             <phase>package</phase>
             <goals>
-              <goal>build-classpath</goal>
+              <goal>exec</goal>
             </goals>
             <configuration>
+              <executable>printf</executable>
+              <arguments>
+                <argument>%s</argument>
+                <classpath />
+              </arguments>
+              <addOutputToClasspath>false</addOutputToClasspath>
               <outputFile>${project.build.directory}/classpath.txt</outputFile>
-              <includeScope>runtime</includeScope>
             </configuration>
           </execution>
         </executions>

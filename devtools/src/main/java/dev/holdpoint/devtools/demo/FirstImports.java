@@ -48,7 +48,7 @@ record FirstImports(DemoTeam team, ExistingState existing) {
             pull.approve("ben");
         }
         for (String stack : stacks) {
-            team.changes().awaitEnd("import-" + stack);
+            team.changes().awaitPhase("import-" + stack, "Applied");
             String serial = team.serial(stack);
             show.check("the state is imported into " + stack + ", at serial " + serial, !serial.isEmpty());
         }
