@@ -75,7 +75,7 @@ public final class Daemons {
         return start(name, words, Map.of());
     }
 
-    /** A private folder with a short path outside the cache. It lasts until {@link #removeTemporaryFolder}. */
+    /** A private folder with a short path outside the cache. It lasts until {@link #stopStrays}. */
     public Path temporaryFolder() {
         return recordedTemporaryFolder().filter(Files::isDirectory).orElseGet(() -> {
             Path folder =
@@ -96,7 +96,7 @@ public final class Daemons {
     }
 
     /** First kills the processes whose TMPDIR is in it. That finds an engine too, whose environment has no other mark. */
-    void removeTemporaryFolder() {
+    private void removeTemporaryFolder() {
         recordedTemporaryFolder().ifPresent(folder -> {
             ProcFs.killAll(() -> ProcFs.withEnvironment(entry -> entry.startsWith("TMPDIR=" + folder + "/")));
             FileTree.delete(folder);
@@ -128,9 +128,17 @@ public final class Daemons {
         }
     }
 
-    /** Ends, by environment mark, what is ours and in no file: shims, and starts that were interrupted. */
+    /**
+     * Ends the processes that have our mark but no file, and their descendants: shims, interrupted starts, and a cluster whose
+     * cache was deleted while it ran.
+     */
     void stopStrays() {
-        ProcFs.killAll(() -> ProcFs.withEnvironment(MARK + "=" + state));
+        ProcFs.killAll(() -> ProcFs.withEnvironment(MARK + "=" + state).stream()
+                .flatMap(pid -> ProcessHandle.of(pid).stream())
+                .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+                .map(ProcessHandle::pid)
+                .filter(pid -> ProcFs.startTime(pid).isPresent())
+                .toList());
         removeTemporaryFolder();
     }
 

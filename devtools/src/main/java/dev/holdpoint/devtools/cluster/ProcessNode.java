@@ -90,10 +90,10 @@ final class ProcessNode implements ClusterNode {
         }
     }
 
+    /** Ends the control plane too, whose data is deleted anyway. */
     @Override
     public void stop() {
-        daemons.stop(DAEMON, Duration.ZERO);
-        daemons.removeTemporaryFolder();
+        daemons.stopStrays();
         FileTree.delete(state.resolve("node"));
     }
 }

@@ -3,9 +3,13 @@ package dev.holdpoint.e2e.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.holdpoint.devtools.cluster.Cache;
 import dev.holdpoint.devtools.cluster.Command;
 import dev.holdpoint.devtools.cluster.Daemons;
+import dev.holdpoint.devtools.cluster.FileTree;
+import dev.holdpoint.devtools.cluster.NativeCluster;
 import dev.holdpoint.devtools.cluster.ProcFs;
+import dev.holdpoint.devtools.cluster.Progress;
 import dev.holdpoint.devtools.cluster.TextFile;
 import dev.holdpoint.devtools.cluster.Wait;
 import java.nio.file.Path;
@@ -40,5 +44,28 @@ class DaemonsTest {
             daemons.stop("threads", Duration.ZERO);
         }
         assertThat(ProcFs.startTime(pid)).isEmpty();
+    }
+
+    @Test
+    void stopping_a_cluster_ends_its_pods_after_the_cache_was_deleted(@TempDir Path folder) {
+        Cache cache = new Cache(folder.resolve("cache"));
+        Path file = folder.resolve("pod");
+        long node = new Daemons(cache.folder("clusters", "demo"))
+                .start(
+                        "node",
+                        List.of("sh", "-c", "env -i sleep 120 & echo $! >\"$0\"; wait", file.toString()),
+                        Map.of());
+        Wait.until(
+                "the pod has started",
+                Duration.ofSeconds(20),
+                () -> TextFile.readIfThere(file).orElse("").endsWith("\n"));
+        long pod = Long.parseLong(TextFile.readIfThere(file).orElseThrow().strip());
+        FileTree.delete(cache.root());
+
+        new NativeCluster(NativeCluster.Options.withProcessNode(folder, cache, "demo", new Progress(System.err, cache)))
+                .down();
+
+        assertThat(ProcFs.startTime(node)).isEmpty();
+        assertThat(ProcFs.startTime(pod)).isEmpty();
     }
 }
