@@ -14,7 +14,7 @@ record PullRequestEdits(long number, String fork, String head) {
     /**
      * Empty if neither the remote nor the clone has the pull request. The clone keeps it for a later run without the forge.
      *
-     * @param applied stands in for the fork of a pull request that was merged by a fast-forward
+     * @param applied used as the fork of a pull request that was merged by a fast-forward
      */
     static Optional<PullRequestEdits> find(
             ChangeRemote remote, String baseBranch, long number, Optional<String> applied, boolean offline) {

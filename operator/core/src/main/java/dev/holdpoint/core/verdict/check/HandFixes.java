@@ -121,7 +121,7 @@ final class HandFixes {
         List<UndoneValue> values = changed(action.before(), action.after())
                 .filter(name -> !named.contains(name) && isChosen(action, name))
                 .filter(name -> effects.has(OrderEffects.Kind.HAND_FIX, action.stateAddress() + "." + name))
-                // The former value is gone, so the planned one stands in for it.
+                // The former value is gone, so the planned one is used.
                 .flatMap(name -> UndoneValue.in(
                         spelling, name, at(shown.after(), name), at(shown.before(), name), at(shown.after(), name))
                         .stream())
