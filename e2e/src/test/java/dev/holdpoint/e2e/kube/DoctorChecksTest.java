@@ -84,7 +84,11 @@ class DoctorChecksTest {
     void of_a_workstation_it_says_what_its_kubeconfig_lets_an_agent_do(TestCluster test) {
         Cast cast = Cast.of(test);
         assertThat(access(cast.mallory()))
-                .contains("as mallory on", "in the name of the attestor", "rules off", "read Holdpoint's Secrets")
+                .contains(
+                        "as mallory on",
+                        "impersonate the attestor",
+                        "disable the admission policies",
+                        "read Holdpoint's Secrets")
                 .doesNotContain("another Holdpoint", "two people");
         assertThat(access(test.installer())).contains("can install another Holdpoint");
         assertThat(access(cast.breakGlass("ada"))).contains("one of the two people");
@@ -101,7 +105,7 @@ class DoctorChecksTest {
 
         Command.Result words = doctor(test, "--workstation");
         assertThat(words.exit()).isEqualTo(6);
-        assertThat(words.output()).contains("an agent can switch the API server's rules off");
+        assertThat(words.output()).contains("an agent can disable the admission policies");
     }
 
     private static String access(KubernetesClient client) {

@@ -159,9 +159,9 @@ final class DoctorCommand extends CliCommand {
         // Asking them could open a browser for each.
         if (!others.isEmpty()) {
             all.add(DoctorChecks.Finding.ill(
-                    "an agent can use the other contexts of the kubeconfig too, which were not asked: "
+                    "an agent can use the other contexts of the kubeconfig too, which were not checked: "
                             + String.join(", ", others),
-                    "keep each in a file of its own, and ask again with KUBECONFIG=FILE"));
+                    "keep each in a file of its own, and run this again with KUBECONFIG=FILE"));
         }
         return all;
     }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 public record OwnAccess(KubernetesClient client) {
     private static final String BREAK_GLASS = "holdpoint-breakglass";
     private static final String ELSEWHERE =
-            "keep this kubeconfig behind a login that asks you, and work with one that may less";
+            "require an interactive login for this kubeconfig, and work with one that has fewer permissions";
 
     /**
      * At least one, the gravest first.
@@ -54,15 +54,16 @@ public record OwnAccess(KubernetesClient client) {
         List<Finding> all = new ArrayList<>();
         if (isInstaller()) {
             all.add(Finding.ill(
-                    who + "can install another Holdpoint: it is the installer, or no rule is in force there",
+                    who
+                            + "can install another Holdpoint: this user is the installer, or the cluster has no admission policies of Holdpoint",
                     ELSEWHERE));
         }
         if (impersonates()) {
-            all.add(Finding.ill(who + "can act in the name of the attestor or of other people", ELSEWHERE));
+            all.add(Finding.ill(who + "can impersonate the attestor or other people", ELSEWHERE));
         }
         if (deletesRules()) {
             all.add(Finding.ill(
-                    who + "can switch the API server's rules off; the canary stops all applies when it sees that",
+                    who + "can disable the admission policies; the canary then stops all applies",
                     ELSEWHERE + "; or use the static profile"));
         }
         if (reads(Namespaces.STATE) || reads(Namespaces.SYSTEM)) {
@@ -72,12 +73,12 @@ public record OwnAccess(KubernetesClient client) {
         }
         if (user.getGroups().contains(BREAK_GLASS)) {
             all.add(Finding.ill(
-                    who + "is one of the two people who delete a guard or free a lock (" + BREAK_GLASS + ")",
+                    who + "can be one of the two people who delete a guard or free a lock (" + BREAK_GLASS + ")",
                     ELSEWHERE));
         }
         return all.isEmpty()
-                ? List.of(Finding.well(
-                        who + "cannot install Holdpoint, impersonate, switch its rules off or read its Secrets"))
+                ? List.of(Finding.well(who
+                        + "cannot install Holdpoint, impersonate, disable its admission policies or read its Secrets"))
                 : all;
     }
 

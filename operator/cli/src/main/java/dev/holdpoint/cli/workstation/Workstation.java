@@ -22,7 +22,7 @@ import java.util.TreeSet;
  */
 public final class Workstation {
     private static final String DEVICE =
-            "make a key that wants a touch (ssh-keygen -t ed25519-sk -O verify-required), and have the roster name it instead";
+            "replace it on the roster with a hardware key (ssh-keygen -t ed25519-sk -O verify-required)";
 
     private final Login login;
     private final Optional<OwnAccess> cluster;
@@ -44,11 +44,11 @@ public final class Workstation {
         try {
             all.addAll(cluster.map(OwnAccess::findings).orElse(List.of(Finding.well("there is no kubeconfig"))));
         } catch (Unavailable | Stalled e) {
-            all.add(Finding.ill(e.getMessage(), "log in as you do for your work, and ask again"));
+            all.add(Finding.ill(e.getMessage(), "log in to the cluster as usual, and run this again"));
             answering = Optional.empty();
         }
         KeysAtHand keys = KeysAtHand.of(login);
-        keys.unseen().forEach(what -> all.add(Finding.ill("not looked at: " + what, "mend that, and ask again")));
+        keys.unseen().forEach(what -> all.add(Finding.ill("not checked: " + what, "fix that, and run this again")));
         if (keys.places().isEmpty()) {
             all.add(Finding.well("no SSH key was found that signs without a passphrase"));
         } else if (given.isPresent()) {
@@ -69,20 +69,20 @@ public final class Workstation {
                 all.add(
                         kind == Credentials.FORGE
                                 ? Finding.ill(
-                                        what + ": they sign no vote, but push and merge in your name",
+                                        what + ", and can push and merge as you",
                                         "give agents a token of their own, and let nobody push to a stack's base branch alone")
                                 : Finding.ill(
-                                        what + ", and needs no Holdpoint for whatever they may do",
-                                        "see that they cannot change production, or log out before an agent works here"));
+                                        what + ", and can use them without Holdpoint",
+                                        "make sure that they cannot change production, or log out before an agent works here"));
             }
         }
         return all.isEmpty()
-                ? List.of(Finding.well("no credentials for a cloud or a Git host lie in the usual variables and files"))
+                ? List.of(Finding.well("no credentials for a cloud or a Git host are in the usual variables and files"))
                 : all;
     }
 
     private static List<Finding> votes(Optional<OwnAccess> cluster, Map<SshPublicKey, String> keys) {
-        String why = "no cluster was asked";
+        String why = "there is no kubeconfig";
         try {
             for (ApproverRoster object : cluster.map(OwnAccess::rosters).orElse(List.of())) {
                 Optional<Roster> roster = new CanonicalSettings().roster(object).ok();
@@ -95,7 +95,7 @@ public final class Workstation {
             why = e.getMessage();
         }
         return List.of(Finding.ill(
-                "nobody knows whether the SSH keys here can vote (" + why + ")", "name the roster: --roster FILE"));
+                "the SSH keys here were not compared with a roster (" + why + ")", "name the roster: --roster FILE"));
     }
 
     private static List<Finding> votes(Roster roster, Map<SshPublicKey, String> keys) {
@@ -108,7 +108,7 @@ public final class Workstation {
                     .toList()) {
                 if (key.type().onDevice()) {
                     all.add(Finding.well(person.name() + "'s key " + key.fingerprint()
-                            + " votes only when somebody touches its device"));
+                            + " signs only when somebody touches its device"));
                 } else {
                     voters.add(person.name());
                     all.add(Finding.ill(
@@ -120,14 +120,14 @@ public final class Workstation {
         }
         if (voters.size() > 1) {
             all.addFirst(Finding.ill(
-                    "an agent here is " + voters.size() + " people at once: " + String.join(", ", voters),
+                    "an agent here can approve as " + voters.size() + " people: " + String.join(", ", voters),
                     "take these keys off the roster: each person's key belongs on that person's device"));
         }
         return all.isEmpty() ? List.of(Finding.well("no SSH key that signs here is on the roster")) : all;
     }
 
     private static String powers(Roster roster, Person person) {
-        return "vote as " + person.name() + " on "
+        return "approve as " + person.name() + " on "
                 + person.stacks()
                         .map(names -> String.join(", ", new TreeSet<>(names)))
                         .orElse("every stack")

@@ -59,14 +59,14 @@ class WorkstationTest {
         SshPublicKey key = key(".ssh/votes", "");
         enrol("ada", key);
         assertThat(ill())
-                .containsExactly("an agent can vote as ada on every stack: the key " + key.fingerprint()
+                .containsExactly("an agent can approve as ada on every stack: the key " + key.fingerprint()
                         + " is in ~/.ssh/votes without a passphrase");
     }
 
     @Test
     void so_does_the_one_that_git_signs_with_wherever_it_lies() throws Exception {
         run("git", "config", "--global", "user.signingkey", "~/elsewhere/sam.pub");
-        assertThat(ill()).singleElement().asString().contains("vote as sam on every stack, and sign settings");
+        assertThat(ill()).singleElement().asString().contains("approve as sam on every stack, and sign settings");
     }
 
     @Test
@@ -80,7 +80,7 @@ class WorkstationTest {
             run("ssh-add", "elsewhere/sam", "elsewhere/sue");
             assertThat(ill())
                     .hasSize(3)
-                    .startsWith("an agent here is 2 people at once: sam, sue")
+                    .startsWith("an agent here can approve as 2 people: sam, sue")
                     .anyMatch(what -> what.endsWith("is in the ssh-agent"));
         } finally {
             agent.destroy();
@@ -92,7 +92,7 @@ class WorkstationTest {
         environment.put("SSH_AUTH_SOCK", home.resolve("gone").toString());
         enrol("ada", key(".ssh/votes", ""));
         Files.setPosixFilePermissions(home.resolve(".ssh/votes"), PosixFilePermissions.fromString("rw-r--r--"));
-        assertThat(ill()).hasSize(2).allMatch(what -> what.startsWith("not looked at: "));
+        assertThat(ill()).hasSize(2).allMatch(what -> what.startsWith("not checked: "));
     }
 
     @Test
@@ -126,8 +126,9 @@ class WorkstationTest {
         environment.put("GH_TOKEN", "hunter2");
         assertThat(ill())
                 .satisfiesExactly(
-                        cloud -> assertThat(cloud).contains("AWS (~/.aws/credentials), and needs no Holdpoint"),
-                        forge -> assertThat(forge).contains("($GH_TOKEN): they sign no vote"))
+                        cloud -> assertThat(cloud)
+                                .contains("AWS (~/.aws/credentials), and can use them without Holdpoint"),
+                        forge -> assertThat(forge).contains("($GH_TOKEN), and can push and merge as you"))
                 .noneMatch(what -> what.contains("hunter2"));
     }
 
