@@ -27,6 +27,11 @@ final class RunEnvironment implements AutoCloseable {
     /** @param given the assignment's environment, with the stack's secrets */
     RunEnvironment(RunPaths paths, Map<String, String> given) throws IOException {
         variables = new HashMap<>(given);
+        // A stack names the token by its path in a pod, and the run may have another root.
+        variables.replace(
+                "AWS_WEB_IDENTITY_TOKEN_FILE",
+                RunPaths.CLOUD_FOLDER + "/token",
+                paths.cloudToken().toString());
         if (given.containsKey(RunVariables.SCRIPTS)) {
             makeScriptsExecutable(paths.tree());
         }

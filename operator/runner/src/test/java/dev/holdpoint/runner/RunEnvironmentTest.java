@@ -56,6 +56,15 @@ class RunEnvironmentTest {
     }
 
     @Test
+    void aws_finds_the_pods_token_below_another_root() throws IOException {
+        String variable = "AWS_WEB_IDENTITY_TOKEN_FILE";
+
+        assertThat(prepared(Map.of(variable, "/var/run/holdpoint-cloud/token")))
+                .containsEntry(variable, folder + "/var/run/holdpoint-cloud/token");
+        assertThat(prepared(Map.of(variable, "/tools/token"))).containsEntry(variable, "/tools/token");
+    }
+
+    @Test
     void google_gets_a_credential_file_that_names_the_pods_token() throws IOException {
         Path file =
                 Path.of(prepared(Map.of(RunVariables.GOOGLE_PROVIDER, PROVIDER)).get("GOOGLE_APPLICATION_CREDENTIALS"));
