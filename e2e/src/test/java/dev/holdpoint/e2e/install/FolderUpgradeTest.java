@@ -37,7 +37,10 @@ class FolderUpgradeTest extends OnEmptyCluster {
             ada.type("sh ~/old settings sign -f ~/holdpoint --key ~/ben");
             ada.type("sh ~/old install ~/holdpoint");
             ada.type("sh ~/old agent kubeconfig agent --out ~/agent.kubeconfig");
-            applied(propose("v1", "v2"), "1 to add");
+            String first = propose("v1", "v2");
+            applied(first, "1 to add");
+            // The forge shows the merge before the change's status does, and until then the next proposal is refused.
+            ada.type("sh ~/old wait " + first);
             String open = propose("v2", "v3");
             awaitPlan(open, "1 to change");
 
