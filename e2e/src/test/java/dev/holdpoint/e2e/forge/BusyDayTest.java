@@ -54,7 +54,6 @@ class BusyDayTest extends OnRandomDay {
                 : Stream.of(given.split(",")).mapToInt(Integer::parseInt);
     }
 
-    /** One day at a time: a process that one thread starts while another copies its engine makes that copy "Text file busy". */
     @ParameterizedTest
     @MethodSource("seeds")
     void a_long_day_loses_no_edit_and_no_decision(int seed) throws Throwable {

@@ -9,10 +9,8 @@ import dev.holdpoint.api.StackSpec;
 import dev.holdpoint.api.ToolsSpec;
 import dev.holdpoint.core.verdict.Finding;
 import dev.holdpoint.core.verdict.Severity;
-import dev.holdpoint.devtools.cluster.FileTree;
 import dev.holdpoint.ports.run.RunApi;
 import dev.holdpoint.ports.run.RunKind;
-import dev.holdpoint.ports.run.RunPaths;
 import dev.holdpoint.review.derive.CloudEnvironment;
 import dev.holdpoint.runner.EngineRun;
 import dev.holdpoint.testing.MemoryGate;
@@ -127,14 +125,10 @@ class AdoptedStackRunTest {
     /** A pod as the sidecar and the tools container leave it. */
     private PlayedPod pod(RunKind kind, Optional<byte[]> plan) throws IOException {
         String lock = "# program tofu 1.0.0 h1:" + "A".repeat(43) + "=\n";
-        RealEngine downloaded =
-                new RealEngine(engine.name(), engine.version(), engine.binary(), RunPaths.DOWNLOADED_ENGINE);
         RunApi.Assignment assignment =
-                downloaded.assignment(files, lock, Optional.empty(), plan).in(CloudEnvironment.of("shop", kind, stack));
-        PlayedPod pod = new PlayedPod(folder.resolve("pod"), kind, assignment, new MemoryGate());
-        FileTree.delete(pod.paths.brought());
-        Files.createDirectories(pod.paths.programs());
-        Files.createSymbolicLink(pod.paths.downloadedEngine(), engine.binary());
+                engine.assignment(files, lock, Optional.empty(), plan).in(CloudEnvironment.of("shop", kind, stack));
+        PlayedPod pod = new PlayedPod(folder.resolve("pod"), kind, assignment, new MemoryGate())
+                .engineIsDownloaded(engine.binary());
         Path tool = Files.createDirectories(pod.paths.tools()).resolve("uname");
         Files.writeString(tool, "#!/bin/sh\necho a tool\n");
         Files.setPosixFilePermissions(tool, PosixFilePermissions.fromString("r-xr-xr-x"));

@@ -10,9 +10,11 @@ import dev.holdpoint.runner.ApplyGate;
 import dev.holdpoint.runner.EngineRun;
 import dev.holdpoint.testing.MemoryGate;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +27,7 @@ public final class EnginePods {
     private static final String FAIL = "QUOTA_EXCEEDED";
 
     private final Path folder;
+    private final Path launcher;
 
     /** The providers that runs get. */
     public Optional<Path> mirror = Optional.empty();
@@ -34,18 +37,23 @@ public final class EnginePods {
 
     public EnginePods(Path folder) {
         this.folder = folder;
+        try {
+            launcher = Files.writeString(Files.createTempFile(folder, "engine", ""), launcher());
+            Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("r-xr-xr-x"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** For a stack's {@code engine.sha256}. */
     public static String engineDigest() throws IOException {
-        return Sha256.of(("#!/bin/sh\n" + launcher()).getBytes(StandardCharsets.UTF_8))
-                .hex();
+        return Sha256.of(launcher().getBytes(StandardCharsets.UTF_8)).hex();
     }
 
-    /** Each run copies and hashes its engine, which for the binary itself takes longer than a small plan. */
     private static String launcher() {
-        return "case \"$" + FAIL + " $*\" in yes*' apply '*) echo 'Error: quota exceeded' >&2; exit 1;; esac\n"
-                + "exec '" + PlayedPod.engine() + "' \"$@\"\n";
+        return "#!/bin/sh\ncase \"$" + FAIL
+                + " $*\" in yes*' apply '*) echo 'Error: quota exceeded' >&2; exit 1;; esac\n" + "exec '"
+                + PlayedPod.engine() + "' \"$@\"\n";
     }
 
     /** The product of a plan or render run. */
@@ -83,8 +91,7 @@ public final class EnginePods {
         if (Files.exists(root)) {
             Files.move(root, folder.resolve("ended-" + System.nanoTime()));
         }
-        PlayedPod pod = new PlayedPod(root, kind, given, new MemoryGate());
-        pod.swapEngine(launcher());
+        PlayedPod pod = new PlayedPod(root, kind, given, new MemoryGate()).engineIsDownloaded(launcher);
         if (mirror.isPresent()) {
             Files.createSymbolicLink(pod.paths.providers(), mirror.get());
         }

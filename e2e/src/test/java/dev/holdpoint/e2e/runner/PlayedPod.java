@@ -5,6 +5,7 @@ import dev.holdpoint.core.change.TreeEntry;
 import dev.holdpoint.core.digest.Sha256;
 import dev.holdpoint.core.scan.terragrunt.UnitManifest;
 import dev.holdpoint.devtools.cluster.Cache;
+import dev.holdpoint.devtools.cluster.FileTree;
 import dev.holdpoint.devtools.cluster.GoTool;
 import dev.holdpoint.devtools.cluster.GoTools;
 import dev.holdpoint.devtools.cluster.Progress;
@@ -84,17 +85,37 @@ final class PlayedPod implements RunClient, AutoCloseable {
     /** A program in the engine's place, which the settings name: what an engine of that version might do. */
     PlayedPod engineIs(String script) throws IOException {
         swapEngine(script);
+        return expecting(Sha256.of(Files.readAllBytes(program())).hex());
+    }
+
+    /**
+     * An engine that the wrapper links to and does not copy. A copy cannot be started ("Text file busy") if another test's thread
+     * started a process while it was written.
+     */
+    PlayedPod engineIsDownloaded(Path binary) throws IOException {
+        FileTree.delete(paths.brought());
+        Files.createDirectories(paths.programs());
+        Files.createSymbolicLink(paths.downloadedEngine(), binary);
+        return expecting(RunPaths.DOWNLOADED_ENGINE);
+    }
+
+    private PlayedPod expecting(String engineSha256) {
         assignment = new Assignment(
                 assignment.engine(),
                 assignment.engineVersion(),
-                Sha256.of(Files.readAllBytes(program())).hex(),
+                engineSha256,
                 assignment.stackPath(),
                 assignment.files(),
                 assignment.manifest(),
                 assignment.lockFile(),
                 assignment.state(),
                 assignment.plan(),
-                assignment.limitSeconds());
+                assignment.limitSeconds(),
+                assignment.environment(),
+                assignment.reader(),
+                assignment.inputs(),
+                assignment.replaced(),
+                assignment.earlierPlans());
         return this;
     }
 
