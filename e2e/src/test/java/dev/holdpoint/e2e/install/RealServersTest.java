@@ -143,7 +143,7 @@ class RealServersTest extends OnSharedInstallation {
         new LocalRegistry(cache, progress)
                 .with(new CondaProvider("kubernetes", "3.1.0"))
                 .with(new CondaProvider("helm", "3.1.2"));
-        try (BareCluster second = BareCluster.start()) {
+        try (BareCluster second = BareCluster.startWithNode()) {
             Kubectl other =
                     new Kubectl(second.cluster().kubectl(), second.cluster().adminKubeconfig());
             other.apply(MODULES.resolve("access.yaml"));
