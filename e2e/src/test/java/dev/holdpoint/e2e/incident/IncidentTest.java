@@ -168,7 +168,7 @@ class IncidentTest {
 
         Path head = laptop.open(folder.resolve("drifted/shop"), IncidentPlans.estate());
         judged(estate, head, estate.resolve(STATE), "-refresh-only").passes("drift");
-        judged(estate, head, estate.resolve(STATE)).asks("drift");
+        judged(estate, head, estate.resolve(STATE)).asks("hand-fix-undone");
     }
 
     /**

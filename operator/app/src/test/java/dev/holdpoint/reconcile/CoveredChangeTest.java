@@ -79,7 +79,15 @@ class CoveredChangeTest {
     void the_rule_is_suspended_until_the_pull_request_of_a_take_in_is_merged() {
         world.takeIn(12);
         shop.attest();
+        assertThat(shop.change().getStatus().message).contains("the plan is outdated");
 
+        shop.publishRound();
+        shop.attest();
+
+        assertThat(shop.change().getStatus().round).isEqualTo(2);
+        assertThat(world.context(shop.change()).history().lastOrder(Shop.STACK))
+                .as("the take-in's order is the last")
+                .isEqualTo(1);
         assertThat(shop.change().getStatus().message).contains("waiting for approvals: 0 of 1");
     }
 
