@@ -50,7 +50,8 @@ final class EndsTest {
         pod.holdTheEngineInTheMiddle();
         try {
             place.approve("back-in-queue");
-            place.await("back-in-queue", Phase.Approved);
+            place.says("back-in-queue", "approved, and in line");
+            assertThat(place.status("back-in-queue").waiting.blockedBy).endsWith("/in-front");
             place.withdraw("back-in-queue");
             for (String name : new String[] {"back-at-once", "back-in-planning", "back-in-queue"}) {
                 place.await(name, Phase.Withdrawn);

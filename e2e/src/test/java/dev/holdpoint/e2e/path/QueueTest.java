@@ -64,12 +64,17 @@ final class QueueTest {
         Troubles.cordon(place, true);
         try {
             place.voter("ben").vote(front, 1, "approve");
-            place.await(front, Phase.Approved);
+            long first = place.await(front, Phase.Approved).approval.order;
+            // A change that waits for the platform lets the next one leave the line. Their orders still run in
+            // sequence.
+            place.says(front, "the apply pod cannot start yet");
             place.voter("ben").vote(behind, 1, "approve");
+            assertThat(place.await(behind, Phase.Approved).approval.order).isGreaterThan(first);
             TestInstallation.until(
                     () -> "the second says who is in front, it says " + place.told(behind),
                     () -> String.valueOf(place.status(behind).message)
-                            .contains("in line: " + TestInstallation.AGENTS + "/" + front + " goes first"));
+                            .contains("order " + first + " of " + TestInstallation.AGENTS + "/" + front
+                                    + " is in front"));
             assertThat(RunPod.all(place, behind, RunKind.APPLY))
                     .as("apply pods of the second")
                     .isEmpty();
