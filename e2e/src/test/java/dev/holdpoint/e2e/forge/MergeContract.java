@@ -90,8 +90,8 @@ abstract class MergeContract extends OnForge {
 
     String onMain(String... log) {
         ada.git("fetch", "-q", "origin", "main");
-        return ada.git(
-                Stream.concat(Stream.of("log", "FETCH_HEAD"), Stream.of(log)).toArray(String[]::new));
+        return ada.git(Stream.concat(Stream.of("log", "--topo-order", "FETCH_HEAD"), Stream.of(log))
+                .toArray(String[]::new));
     }
 
     void pushToMain(String path, String content) throws IOException {
