@@ -194,6 +194,22 @@ abstract class PullRequestContract extends OnForge {
     }
 
     @Test
+    void the_last_comment_of_a_withdrawn_change_gives_the_reason_and_no_passing_wait() throws IOException {
+        shop().published();
+        shop.roles.withdraw();
+        shop.roles.control();
+        shop.roles.control();
+
+        // The pull request is closed before the attestor records the end.
+        shop.roles.syncPullRequest();
+        settle();
+
+        assertThat(shop.page().state()).isEqualTo(PullRequestState.Closed);
+        assertThat(shop.comment().lines().map(String::strip))
+                .contains("withdrawn: " + shop.roles.change().getSpec().withdrawal.reason);
+    }
+
+    @Test
     void a_merge_by_hand_raises_an_alarm_that_says_what_to_do() throws IOException {
         shop().published();
         hosted.merge("ben", shop.number());

@@ -1,11 +1,17 @@
 package dev.holdpoint.core.flow;
 
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 
 /** The controller's steps once a change has come to its end: merge what was applied, wait for the ledger, clean up. */
 final class EndFlow {
     private static final String UNRECORDED = "; waiting for the attestor to record it";
+
+    /** The last comment quotes the message of these ends and is not written again, so they show no progress of the cleanup. */
+    private static final Set<FlowPhase> OUTCOME_ONLY =
+            EnumSet.of(FlowPhase.FAILED, FlowPhase.WITHDRAWN, FlowPhase.SUPERSEDED, FlowPhase.EXPIRED);
 
     private EndFlow() {}
 
@@ -68,7 +74,7 @@ final class EndFlow {
                 .orElseGet(() -> ending(seen.change(), seen.failure(), step, progress, next));
     }
 
-    /** The message stays in the status for those who look a week later. A failed change shows only its outcome. */
+    /** The message stays in the status for those who look a week later. */
     private static FlowDecision<Step> ending(
             CommonFacts change, Optional<String> failure, Step step, String progress, Actor next) {
         String end = switch (change.phase()) {
@@ -96,9 +102,10 @@ final class EndFlow {
                     REVIEWED,
                     DRAFTED -> "ended";
         };
-        return change.phase() == FlowPhase.FAILED
-                ? Flow.decision(step, end, Actor.REQUESTER)
-                : Flow.decision(step, end + progress, next);
+        return Flow.decision(
+                step,
+                OUTCOME_ONLY.contains(change.phase()) ? end : end + progress,
+                change.phase() == FlowPhase.FAILED ? Actor.REQUESTER : next);
     }
 
     static String expired(CommonFacts change) {
